@@ -1,4 +1,4 @@
-import type { Clock, Process, ProcessFactory, ProcessInput, StepResult } from '../contract/process.ts'
+import type { Clock, Process, ProcessFactory, ProcessInput, ProcessSpec, StepResult } from '../contract/process.ts'
 import type { Ns } from '../contract/time.ts'
 import { historyKey, specKey, weightOf } from './history-key.ts'
 
@@ -15,7 +15,12 @@ interface Moment {
   image: unknown
   /** Worlds will start from here repeatedly, so the next interpreter that gets here saves a checkpoint. */
   wanted: boolean
+  /** Stands for the files that a process leaves if it ends here. */
+  left?: number
 }
+
+/** The files that the processes of one world have left, by their numbers. An interpreter is asked for them only if the next process has to run. */
+type LeftBehind = Map<number, () => Promise<unknown>>
 
 /** A running interpreter, and its position in the history. */
 interface Interpreter { process: Process; at: Moment }
@@ -39,6 +44,7 @@ export class StepCache {
   readonly #most: number
   readonly #lives = new Map<string, Life>()
   #weight = 0
+  #lastLeft = 0
 
   constructor(most = MAX_BYTES) {
     this.#most = most
@@ -46,8 +52,13 @@ export class StepCache {
 
   /** `limits`: everything else on which the factory's processes depend. */
   wrap(factory: ProcessFactory, limits: string): ProcessFactory {
-    return { create: (spec) => new CachedProcess(this, this.#lifeOf(`${limits} ${specKey(spec)}`), String(spec.entropy), () => factory.create(spec)) }
+    const leftBehind: LeftBehind = new Map()
+    const make = async (spec: ProcessSpec): Promise<Process> => factory.create(spec.left === undefined ? spec : { ...spec, left: await leftBehind.get(spec.left as number)!() })
+    return { create: (spec) => new CachedProcess(this, this.#lifeOf(`${limits} ${specKey(spec)}`), String(spec.entropy), () => make(spec), leftBehind) }
   }
+
+  /** Equal numbers mean equal files, so the process that finds them can be cached, too. */
+  leftAt(moment: Moment): number { return moment.left ??= ++this.#lastLeft }
 
   /** Adds the moment after a step that an interpreter has run. */
   add(life: Life, before: Moment, key: string, given: Given, result: StepResult): Moment {
@@ -90,16 +101,18 @@ class CachedProcess implements Process {
   readonly #cache: StepCache
   readonly #life: Life
   readonly #entropy: string
-  readonly #make: () => Process | Promise<Process>
+  readonly #make: () => Promise<Process>
+  readonly #leftBehind: LeftBehind
   #at: Moment
   /** The interpreter and its position in the history; null until one is needed. */
   #real: Interpreter | null = null
 
-  constructor(cache: StepCache, life: Life, entropy: string, make: () => Process | Promise<Process>) {
+  constructor(cache: StepCache, life: Life, entropy: string, make: () => Promise<Process>, leftBehind: LeftBehind) {
     this.#cache = cache
     this.#life = life
     this.#entropy = entropy
     this.#make = make
+    this.#leftBehind = leftBehind
     this.#at = life.birth
   }
 
@@ -168,6 +181,23 @@ class CachedProcess implements Process {
 
   restore(checkpoint: unknown): void {
     this.#at = checkpoint as Moment
+  }
+
+  leave(): number {
+    const [at, left] = [this.#at, this.#cache.leftAt(this.#at)]
+    let files = this.#real?.at === at ? Promise.resolve(this.#real.process.leave?.()) : null
+    if (files !== null || !this.#leftBehind.has(left)) this.#leftBehind.set(left, () => (files ??= this.#filesAt(at)))
+    return left
+  }
+
+  async #filesAt(moment: Moment): Promise<unknown> {
+    const again = new CachedProcess(this.#cache, this.#life, this.#entropy, this.#make, this.#leftBehind)
+    again.restore(moment)
+    try {
+      return (await again.#catchUp()).process.leave?.()
+    } finally {
+      again.kill()
+    }
   }
 
   kill(): void {

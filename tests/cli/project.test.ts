@@ -219,3 +219,12 @@ describe('the command line itself', () => {
     expect(await faultline(dir, 'test')).toMatchObject({ code: 2, stderr: expect.stringContaining("missing required argument 'dir'") as string })
   })
 })
+
+it('[C2] in a check, a program finds the files that the one before it in its container has written', async () => {
+  const dir = inFolder(project({
+    'compose.yaml': 'services:\n  greeter:\n    build: ./greeter\n    command: sh -c "python seed.py && uvicorn main:app --host 0.0.0.0 --port 8001"\n    ports: ["8001:8001"]\n',
+    'greeter/seed.py': 'open("whom.txt", "w").write("world")\n',
+    'greeter/main.py': app('', '{"hello": open("whom.txt").read()}'),
+  }))
+  expect((await faultline(dir, 'test', '.', '--seeds', '1,2')).stdout).toContain('4 checks, all passed')
+})

@@ -14,9 +14,9 @@ class Echoes implements ProcessFactory {
   made = 0
   stepped = 0
 
-  create({ files, entropy }: ProcessSpec): Process {
+  create({ files, entropy, left }: ProcessSpec): Process {
     this.made++
-    let heard = files['/app/x'] as string
+    let heard = (left ?? files['/app/x']) as string
     const isByChance = (): boolean => heard.includes('r')
     return {
       step: (now, inputs): StepResult | Promise<StepResult> => {
@@ -28,6 +28,7 @@ class Echoes implements ProcessFactory {
       // Null after a `p`, which stands for a parked thread.
       checkpoint: () => (heard.endsWith('p') ? null : { heard }),
       restore: (saved) => { heard = (saved as { heard: string }).heard },
+      leave: () => `${heard}|`,
       kill: () => { heard = 'killed' },
     }
   }
@@ -86,6 +87,21 @@ describe('[C2] a process that is given what one like it was given before', () =>
     expect([echoes.made, echoes.stepped]).toEqual([2, 8])
   })
 
+  it('leaves its files to the next one in its container, and runs for that only if the next one has to', async () => {
+    const echoes = new Echoes()
+    const cache = new StepCache()
+    const afterRestart = async (text: string): Promise<unknown> => {
+      const factory = cache.wrap(echoes, '')
+      const first = await factory.create(SPEC)
+      await first.step(0, data('b'))
+      const left = first.leave?.()
+      first.kill()
+      return (await (await factory.create({ ...SPEC, left })).step(0, data(text))).outputs
+    }
+    expect([await afterRestart('c'), await afterRestart('c'), echoes.made]).toEqual([[{ kind: 'stdout', text: 'ab|c' }], [{ kind: 'stdout', text: 'ab|c' }], 2])
+    expect(await afterRestart('d')).toEqual([{ kind: 'stdout', text: 'ab|d' }])
+  })
+
   it('is remembered again after a time with more than there is room for', async () => {
     const echoes = new Echoes()
     const factory = new StepCache(2000).wrap(echoes, '')
@@ -102,7 +118,7 @@ describe('[C2] a process that is given what one like it was given before', () =>
   it.each([0, 2000, 9_000_000, undefined])('answers as it would without a memory of others, whatever is done to it, with room for %s bytes', async (most) => {
     const command = fc.oneof(
       fc.record({ do: fc.constant('step' as const), text: fc.constantFrom('a', 'b', 'p', 'r'), now: fc.integer({ min: 0, max: 1 }) }),
-      fc.record({ do: fc.constantFrom('checkpoint' as const, 'restore' as const) }),
+      fc.record({ do: fc.constantFrom('checkpoint' as const, 'restore' as const, 'restart' as const) }),
       fc.record({ do: fc.constant('anew' as const), seed: fc.integer({ min: 1, max: 2 }) }),
     )
     await fc.assert(fc.asyncProperty(fc.array(command, { maxLength: 60 }), async (commands) => {
@@ -119,6 +135,11 @@ describe('[C2] a process that is given what one like it was given before', () =>
           saved = both[0] === null ? null : both
         } else if (one.do === 'restore') {
           if (saved) pair.forEach((process, i) => process.restore(saved![i]))
+        } else if (one.do === 'restart') {
+          const left = pair.map((process) => structuredClone(process.leave?.()))
+          pair.forEach((process) => process.kill())
+          pair = [plain.create({ ...SPEC, left: left[0] }), await factory.create({ ...SPEC, left: left[1] })]
+          saved = null
         } else if ('seed' in one) {
           const spec: ProcessSpec = { ...SPEC, entropy: [one.seed, 2, 3, 4] }
           pair.forEach((process) => process.kill())
