@@ -76,6 +76,7 @@ export const topology = reducer<TopologyView>(
       case 'stdout': case 'stderr': case 'dns': case 'command': return
       case 'http.request': case 'http.response': case 'http.failed': return takeExchange(state, event)
       case 'bus.produce': case 'bus.deliver': return takeMessage(state, event)
+      case 'db.connect': case 'db.statement': return takeStatement(state, event)
       case 'bus.ack': case 'bus.channel': case 'bus.group': case 'bus.leader': case 'bus.requeue': case 'bus.dead': case 'bus.drop': case 'bus.error': return
       case 'process.exit':
         takeProcess(state, event)
@@ -268,6 +269,17 @@ function takeMessage(state: TopologyView, event: EventOf<'bus.produce'> | EventO
   link.legs.push({
     exchange: -event.seq, way: produced ? 'request' : 'response', sent: event.t, arrived: event.t, failed: false, label: `#${event.message} ${event.channel}`,
   })
+}
+
+/** Counts a statement on its client's link. A session that has signed in is no call that waits. */
+function takeStatement(state: TopologyView, event: EventOf<'db.connect'> | EventOf<'db.statement'>): void {
+  const link = state.links.get(linkId(state.environments.get(event.client) ?? event.client, event.process))
+  if (!link) return
+  for (const [conn, { established }] of link.opening) if (established) link.opening.delete(conn)
+  if (event.kind === 'db.connect') return
+  link.requests++
+  if (event.error === undefined) record(link.traffic, event.t, false)
+  else fail(link, event.t, event.error)
 }
 
 /** The link of the call to which an answer belongs, whichever order the answer gives its ends in. */

@@ -58,6 +58,19 @@ describe('links', () => {
     expect(state.links.get(linkId('client', 'orders'))!.inFlight.size).toBe(0)
   })
 
+  it('count the statements that go to a database, and not its idle sessions', () => {
+    const s = script()
+    const session = { session: 1, client: 'orders', database: 'shop' }
+    s.add(0, 'orders', 'net.connect', { conn: 1, from: 'orders', to: 'db', port: 5432 })
+    s.add(1, 'orders', 'net.established', { conn: 1, from: 'orders', to: 'db', port: 5432 })
+    s.add(2, 'db', 'db.connect', { ...session, user: 'postgres', application: '' })
+    s.add(3, 'db', 'db.statement', { ...session, text: 'select 1', durationMs: 1, rows: 1 })
+    s.add(4, 'db', 'db.statement', { ...session, text: 'select 1 / 0', durationMs: 1, rows: null, error: 'division by zero', code: '22012' })
+    const link = run(s).links.get(linkId('orders', 'db'))!
+    expect(windowOf(link.traffic, 5 * MS, SECOND)).toMatchObject({ finished: 2, failed: 1 })
+    expect([underWay(link, 5 * MS), link.lastError?.text]).toEqual([0, 'division by zero'])
+  })
+
   it('count a refused connection as a failure', () => {
     const s = script()
     s.add(1, 'orders', 'net.connect', { conn: 1, from: 'orders', to: 'payments', port: 8002 })

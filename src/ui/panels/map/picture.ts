@@ -43,8 +43,8 @@ export interface MapLink {
   from: string
   to: string
   view: LinkView | null
-  /** The link leads to a broker, so it carries messages instead of requests. */
-  messages: boolean
+  /** Messages go to a broker, and statements to a database. */
+  carries: keyof typeof PER_SECOND
   traffic: TrafficWindow
   inFlight: number
   faults: FaultView[]
@@ -73,7 +73,7 @@ export function picture(
   const ids = new Map<string, { from: string; to: string }>()
   for (const link of expectedLinks(lab, asked)) if (known.has(link.from) && known.has(link.to)) ids.set(linkId(link.from, link.to), link)
   for (const link of state.links.values()) if (known.has(link.from) && known.has(link.to)) ids.set(link.id, link)
-  const links = [...ids].map(([id, { from, to }]) => linkOf(id, from, to, state, faults, now, nodes.some((node) => node.id === to && hasMessages(node))))
+  const links = [...ids].map(([id, { from, to }]) => linkOf(id, from, to, state, faults, now, carriedTo(nodes.find((node) => node.id === to)!)))
   return { nodes, links }
 }
 
@@ -128,6 +128,8 @@ export const hasMessages = ({ broker }: Pick<MapNode, 'broker'>): boolean => bus
 export const runsModels = ({ broker }: Pick<MapNode, 'broker'>): boolean => modelServers.some((system) => SERVER_NAMES[system] === broker)
 export const isDatabase = ({ broker }: Pick<MapNode, 'broker'>): boolean => broker === SERVER_NAMES.postgres
 
+const carriedTo = (node: MapNode): MapLink['carries'] => (hasMessages(node) ? 'message' : isDatabase(node) ? 'statement' : 'request')
+
 const outsider = (id: string, title: string): MapNode =>
   ({ id, title, state: 'outsider', process: null, outsider: true, broker: '', fleet: null, lastError: '', blocked: '', faults: [], badge: null, look: '' })
 
@@ -139,11 +141,11 @@ function lastErrorOf(id: string, state: TopologyView): string {
   return last?.lastError ? `${endsText(last.from, last.to)}, ${clockText(last.lastError.t)}: ${last.lastError.text}` : ''
 }
 
-function linkOf(id: string, from: string, to: string, state: TopologyView, faults: FaultsView, now: Ns, messages: boolean): MapLink {
+function linkOf(id: string, from: string, to: string, state: TopologyView, faults: FaultsView, now: Ns, carries: MapLink['carries']): MapLink {
   const view = state.links.get(id) ?? null
   const here = [...faults.armed.values()].filter((f) => !isProcessFault(f.spec.type) && !isBrokerFault(f.spec.type) && touches(f.scope, namesOf(state, from), namesOf(state, to)))
   const link = {
-    id, from, to, view, messages,
+    id, from, to, view, carries,
     traffic: view ? windowOf(view.traffic, now, RATE_SPAN) : { finished: 0, failed: 0, rate: 0, errorShare: 0 },
     inFlight: view ? underWay(view, now) : 0,
     faults: here,
@@ -167,11 +169,12 @@ export const endsText = (from: string, to: string): string => `${whoText(from)} 
 
 /** Up to this number, requests are counted. A rate would say little about so few. */
 const COUNTED = 20
+const PER_SECOND = { request: 'req/s', message: 'msg/s', statement: 'stmt/s' }
 
 /** Describes the recent traffic on a link: "1 request", "12 req/s". */
-export function trafficText({ traffic: { finished, rate }, messages }: Pick<MapLink, 'traffic' | 'messages'>): string {
-  if (finished <= COUNTED) return countText(finished, messages ? 'message' : 'request')
-  return `${rate < 10 ? rate.toFixed(1) : Math.round(rate)} ${messages ? 'msg/s' : 'req/s'}`
+export function trafficText({ traffic: { finished, rate }, carries }: Pick<MapLink, 'traffic' | 'carries'>): string {
+  if (finished <= COUNTED) return countText(finished, carries)
+  return `${rate < 10 ? rate.toFixed(1) : Math.round(rate)} ${PER_SECOND[carries]}`
 }
 
 /** Describes a link in words, for its label and for screen readers. */
