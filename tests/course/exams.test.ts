@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import type { Hunk } from '../../src/contract/sitting.ts'
+import { NO_REPORT, type Hunk } from '../../src/contract/sitting.ts'
 import { SECOND } from '../../src/contract/time.ts'
 import { newRunId } from '../../src/cli/request.ts'
 import { createProcessRuntime } from '../../src/cli/sandbox/index.ts'
@@ -11,7 +11,6 @@ import { deploying, play } from '../../src/sitting/play.ts'
 import { resultOf } from '../../src/sitting/result.ts'
 import { endOf } from '../../src/sitting/rules.ts'
 import { ROOT } from '../../tools/paths.ts'
-import { NO_REPORT } from '../sitting/quiz.ts'
 import { EXAMS, isAsItSays } from './suite.ts'
 
 for (const exam of EXAMS) isAsItSays(exam)

@@ -1,6 +1,6 @@
 import type { Files } from '../../src/contract/files.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
-import type { SittingRecord } from '../../src/contract/sitting.ts'
+import { NO_REPORT, type SittingRecord } from '../../src/contract/sitting.ts'
 import { extrasFor } from '../../src/lesson/extras.ts'
 import { parseLesson } from '../../src/lesson/parse.ts'
 import type { Plan, SittingLesson } from '../../src/sitting/plan.ts'
@@ -54,8 +54,6 @@ export const read = async (files: Files = QUIZ) =>
   parseLesson(files, { id: '01-part/01-quiz', module: { id: '01-part', title: 'Part', order: 1 }, templates: {}, lessons: [], extras: await extrasFor('') })
 
 export const quiz = async (): Promise<Lesson & SittingLesson> => (await read()).lesson as Lesson & SittingLesson
-
-export const NO_REPORT = { service: '', felt: '', cause: '', repair: '', prevention: '' }
 
 export const recordOf = (plan: Plan, more: Partial<SittingRecord>, lesson = '01-part/01-quiz'): SittingRecord =>
   ({ format: 'faultline-sitting', version: 1, lesson, edition: editionOf(plan), seed: plan.seed, commands: [], handedIn: 0, report: NO_REPORT, hash: '', ...more })

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../src/contract/events.ts'
+import { NO_REPORT } from '../../src/contract/sitting.ts'
 import { SECOND } from '../../src/contract/time.ts'
 import { Observations } from '../../src/sitting/observations.ts'
 import { planOf, type Plan } from '../../src/sitting/plan.ts'
 import { resultOf } from '../../src/sitting/result.ts'
 import { shareLine } from '../../src/sitting/share-line.ts'
-import { NO_REPORT, quiz } from './quiz.ts'
+import { quiz } from './quiz.ts'
 
 const lesson = await quiz()
 const plan = planOf(lesson, { seed: 1 })

@@ -46,7 +46,7 @@ function candidate() {
     }
     return { ...stores, app, seat, runtime, arrive, pass, kill: end, state: () => stores.sitting!.getState() }
   }
-  return { tab, away: (seconds: number) => { wall += seconds * 1000 } }
+  return { tab, browser, away: (seconds: number) => { wall += seconds * 1000 } }
 }
 
 async function begun() {
@@ -154,4 +154,29 @@ it('[Z8] the incident of the day has the date as its seed, and a new one comes t
   today.kill()
   away(86_400)
   expect((await tab(true)).state().record.seed).toBe(20270102)
+})
+
+it('[Z4] a new sitting that the browser refuses to store runs as itself, and leaves the stored one whole', async () => {
+  const { tab, away, browser } = candidate()
+  const yesterday = await tab(true)
+  yesterday.kill()
+  const stored = new Map(browser.sittings)
+  away(86_400)
+  // The storage has room for the short clock, but not for the record.
+  const set = browser.sittings.set.bind(browser.sittings)
+  vi.spyOn(browser.sittings, 'set').mockImplementation((name, value) => (name.endsWith(':clock') ? set(name, value) : undefined as never))
+  const { state } = await tab(true)
+  expect(state()).toMatchObject({ record: { seed: 20270102 }, notice: expect.stringContaining('does not store') as string })
+  expect([...browser.sittings]).toEqual([...stored])
+})
+
+it('[Z6] tells a search for the point of no return that has failed from one that has found none', async () => {
+  const { arrive, state, runtime } = await candidate().tab(true)
+  arrive()
+  runtime.last().emit({ kind: 'stdout', t: 0, process: 'outside', text: '{"task": 1, "ok": false, "message": "no"}\n' })
+  state().handIn()
+  arrive()
+  await vi.waitFor(() => expect(runtime.runs).toHaveLength(2))
+  runtime.last().end('stopped', 'another lab has started')
+  await vi.waitFor(() => expect(state().pointOfNoReturn).toBe('failed'))
 })

@@ -12,7 +12,7 @@ import { createProcessRuntime } from '../sandbox/index.ts'
 
 /** `faultline test FILE --lesson EXAM`: plays a sitting again, and prints its result. */
 export async function testSitting(place: string, lesson: SittingLesson, world: OutsideWorld | null, json: boolean): Promise<number> {
-  const files = /\.json$/i.test(place) ? { [SITTING_FILE]: await readFile(place, 'utf8').catch(() => { throw new UsageError(`${place}: there is no such file.`) }) } : await readHandedIn(place)
+  const files = /\.json$/i.test(place) ? { [SITTING_FILE]: await readRecord(place) } : await readHandedIn(place)
   const replay = await replayOf(lesson, files, world)
   const runtime = createProcessRuntime({ hasGuests: true })
   const release = onInterrupt(() => runtime.dispose())
@@ -26,6 +26,10 @@ export async function testSitting(place: string, lesson: SittingLesson, world: O
     runtime.dispose()
   }
 }
+
+const readRecord = (file: string): Promise<string> => readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
+  throw new UsageError(`${file}: ${error.code === 'ENOENT' ? 'there is no such file' : `it cannot be read (${error.message})`}. Give the file that "Save the sitting" has made.`)
+})
 
 function sayResult({ skills, marks, passed, reason, isSameLog }: Replayed): void {
   for (const skill of skills) {

@@ -26,7 +26,8 @@ export async function conclude(session: Session, observations: Observations, { o
   if (!trouble) return
   const stage = { runtime: ports.runtime, lab: lab!, world: await ports.loadWorld(lesson), newId: ports.newId }
   // The search fails if another lab takes the sandbox. The result does not depend on it.
-  const t = await pointOfNoReturn(plan, trouble.t, stage, isClosed).catch(() => null)
+  const t = await pointOfNoReturn(plan, trouble.t, stage, isClosed).catch(() => 'failed' as const)
+  if (t === 'failed') return store.setState({ pointOfNoReturn: t })
   const event = t === null ? undefined : eventAt(events, t, plan)
   store.setState({ pointOfNoReturn: event ? { seq: event.seq, t: event.t, words: `${event.process} ${describe(event)}` } : 'none' })
 }

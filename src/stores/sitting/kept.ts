@@ -22,6 +22,8 @@ export interface Kept { record: SittingRecord; clock: Clock }
 export class KeptSitting {
   readonly #storage: SittingStorage
   readonly #name: string
+  /** What the browser has refused to store. It is newer than what the storage has. */
+  readonly #refused: { record?: SittingRecord | undefined; clock?: Clock | undefined } = {}
 
   constructor(storage: SittingStorage, name: string) {
     this.#storage = storage
@@ -29,12 +31,20 @@ export class KeptSitting {
   }
 
   read(): Kept | null {
-    const record = sittingRecordSchema.safeParse(this.#storage.read(this.#name))
-    const clock = clockSchema.safeParse(this.#storage.read(`${this.#name}:clock`))
+    const record = sittingRecordSchema.safeParse(this.#refused.record ?? this.#storage.read(this.#name))
+    const clock = clockSchema.safeParse(this.#refused.clock ?? this.#storage.read(`${this.#name}:clock`))
     return record.success && clock.success ? { record: record.data, clock: clock.data } : null
   }
 
-  /** These return false if the browser refuses. */
-  writeRecord(record: SittingRecord): boolean { return this.#storage.write(this.#name, record) }
-  writeClock(clock: Clock): boolean { return this.#storage.write(`${this.#name}:clock`, clock) }
+  /** Returns false if the browser refuses. */
+  writeRecord(record: SittingRecord): boolean {
+    this.#refused.record = this.#storage.write(this.#name, record) ? undefined : record
+    return this.#refused.record === undefined
+  }
+
+  /** The same. A clock is not stored beside an older record, which may be that of another sitting. */
+  writeClock(clock: Clock): boolean {
+    this.#refused.clock = this.#refused.record === undefined && this.#storage.write(`${this.#name}:clock`, clock) ? undefined : clock
+    return this.#refused.clock === undefined
+  }
 }

@@ -38,10 +38,8 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
   const { ports } = around
   const day = isDaily ? new Date(ports.now()).toISOString().slice(0, 10) : undefined
   const storage = new KeptSitting(ports.sittings, isDaily ? 'today' : lesson.id)
-  /** Stands in where the browser stores nothing. */
-  let begun: Kept | null = null
   const current = (): Kept | null => {
-    const kept = begun ?? storage.read()
+    const kept = storage.read()
     const isOld = kept !== null && kept.record.day !== day && (kept.record.handedIn !== null || ports.now() - kept.clock.seen > OVER_MIDNIGHT)
     return isOld ? null : kept
   }
@@ -58,8 +56,8 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
         format: 'faultline-sitting', version: 1, lesson: lesson.id, edition: editionOf(planOf(lesson, { seed, day })), seed, ...(day === undefined ? {} : { day }),
         commands: [], handedIn: null, report: NO_REPORT, hash: '',
       }
-      const clock = { now: 0, seen: ports.now(), paused: 0, delivered: 0, draft: ports.newId() }
-      begun = storage.writeRecord(record) && storage.writeClock(clock) ? null : { record, clock }
+      storage.writeRecord(record)
+      storage.writeClock({ now: 0, seen: ports.now(), paused: 0, delivered: 0, draft: ports.newId() })
     },
     open() {
       const kept = current()!

@@ -29,7 +29,7 @@ export interface SittingState {
   result: SittingResult | null
   /** The result of the incident of the day, to share. */
   line: string
-  pointOfNoReturn: Moment | 'searching' | 'none' | null
+  pointOfNoReturn: Moment | 'searching' | 'none' | 'failed' | null
 
   pause(): void
   resume(): void

@@ -64,15 +64,20 @@ function Solution({ hunks }: { hunks: Hunk[] }) {
   )
 }
 
+const WITHOUT_MOMENT = {
+  searching: 'The incident is being played again, with a repair at other moments…',
+  none: 'No moment was found at which a repair would have spared every customer.',
+  failed: 'The lab ended during the search. Reload the page to search again. Your result stays as it is.',
+}
+
 function PointOfNoReturn() {
   const found = useSitting(({ pointOfNoReturn }) => pointOfNoReturn)
   if (found === null) return null
   return (
     <section>
       <h3>The point of no return</h3>
-      {found === 'searching'
-        ? <p className={styles.faint}>The incident is being played again, with a repair at other moments…</p>
-        : found === 'none' ? <p className={styles.faint}>No moment was found at which a repair would have spared every customer.</p>
+      {typeof found === 'string'
+        ? <p className={styles.faint}>{WITHOUT_MOMENT[found]}</p>
         : <><p>Until this moment, a repair would have spared every customer.</p><MomentLink moment={found} /></>}
     </section>
   )
