@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { EngineMessage } from '../../src/contract/runtime.ts'
-import { DEFAULT_EPOCH, DEFAULT_LIMITS } from '../../src/contract/run.ts'
+import { DEFAULT_EPOCH, DEFAULT_LIMITS, type RunRequest } from '../../src/contract/run.ts'
 import { LiveRun } from '../../src/runtime/engine/live-run.ts'
 import { World } from '../../src/sim/index.ts'
 import { Log } from '../../src/sim/kernel/log.ts'
@@ -8,11 +8,11 @@ import { factoryOf, get, lab, service, type Script } from '../sim/fake-process.t
 import { echoServer } from '../sim/scripts.ts'
 
 /** A run on a wall clock under the test's control. It also advances by a millisecond with each turn. */
-function live(script: Script<any> = echoServer()) {
+function live(script: Script<any> = echoServer(), more: Partial<RunRequest> = {}) {
   const state = { wall: 1000, slept: [] as number[], messages: [] as EngineMessage[], world: null as World | null }
   let wakes: (() => void)[] = []
   const run = new LiveRun(
-    { runId: 'r', lab: lab(service('b', { ports: [8000] })), seed: 1, epoch: DEFAULT_EPOCH, limits: DEFAULT_LIMITS, files: {}, commands: [] },
+    { runId: 'r', lab: lab(service('b', { ports: [8000] })), seed: 1, epoch: DEFAULT_EPOCH, limits: DEFAULT_LIMITS, files: {}, commands: [], ...more },
     (onEvents) => state.world = new World({
       request: { lab: lab(service('b', { ports: [8000] })), seed: 1, epoch: DEFAULT_EPOCH, limits: DEFAULT_LIMITS, files: {}, commands: [] },
       factory: factoryOf({ b: script }), onEvents,
@@ -148,6 +148,26 @@ it('[C4] a step to the next event passes over what only connections have to say'
     while (kinds().length === before) await next()
     expect(kinds().slice(before)).toEqual([kind])
   }
+  run.stop()
+  await ended
+})
+
+it('[Z4] a sitting tells a command at once, and all else four times a second', async () => {
+  const { state, run, ended, next, commands } = live(echoServer(), { forwardOnly: true })
+  const pass = async (ms: number) => {
+    const slept = state.slept.length
+    state.wall += ms
+    run.pace({ mode: 'paced', speed: 1 })
+    while (state.slept.length === slept) await next()
+  }
+  const hasResponse = () => state.messages.some((message) => message.type === 'events' && message.events.some(({ kind }) => kind === 'http.response'))
+  while (state.slept.length === 0) await next()
+  run.command(get('http://b:8000/'))
+  while (commands().length === 0) await next()
+  for (let i = 0; i < 30 && !state.world!.log.events.some(({ kind }) => kind === 'http.response'); i++) await pass(1)
+  expect([state.world!.log.events.some(({ kind }) => kind === 'http.response'), hasResponse()]).toEqual([true, false])
+  await pass(250)
+  expect(hasResponse()).toBe(true)
   run.stop()
   await ended
 })

@@ -11,6 +11,8 @@ import { TimeTravel } from './time-travel.ts'
 const SLICE = 8
 /** Milliseconds between two clock messages while time runs. */
 const FRAME = 33
+/** A run that only goes forward is a sitting. It lasts for hours, and the page draws after each message. So its news are collected for this many ms. */
+const SITTING_FRAME = 250
 /** A lab that is at most this many ms behind the wall clock catches up. Beyond that, time continues from where it is. */
 const MAX_LAG = 250
 /** The speed, relative to the wall clock, of a lab that is catching up with the date. It is low, so that timeouts do not all expire at once. */
@@ -54,6 +56,9 @@ export class LiveRun {
   #events: LabEvent[] = []
   #clockSent = ''
   #clockSentAt = -Infinity
+  readonly #collects: boolean
+  /** A command is among the events that the listener has not received. */
+  #isUrgent = false
   #wake: () => void = () => {}
 
   constructor(request: RunRequest, makeWorld: (onEvents: (event: LabEvent) => void) => World, host: EngineHost, realNow: () => number, returns = false) {
@@ -62,9 +67,11 @@ export class LiveRun {
     this.#realNow = realNow
     this.#startedAt = realNow()
     this.#limit = request.limits.virtualTime
+    this.#collects = request.forwardOnly === true
     this.#anchor = { virtual: 0, wall: this.#startedAt }
     this.#world = makeWorld((event) => {
       if (event.seq >= this.#told) this.#events.push(event)
+      if (event.kind === 'command') this.#isUrgent = true
       if (!isWire(event)) this.#lastTelling = event.seq
       if (this.#stop !== null && !this.isReturning && this.#pace.mode !== 'paused' && meets(event, this.#stop)) this.#stoppedAt ??= event.seq
     })
@@ -118,10 +125,11 @@ export class LiveRun {
     while (!world.ended) {
       const begun = this.#realNow()
       await this.#slice()
-      this.#flush()
+      const quiet = this.#quietMs()
+      if (quiet === 0) this.#flush()
       this.#timeTravel?.worked(this.#realNow() - begun)
       if (this.#stopping) world.end('stopped', 'the run was stopped')
-      if (!world.ended) await this.#rest()
+      if (!world.ended) await this.#rest(quiet)
     }
     this.#flush()
     this.#tellClock()
@@ -212,15 +220,18 @@ export class LiveRun {
     return Math.round(Math.min((this.#realNow() - this.#zero) * 1e6 * speed, this.#anchor.virtual + passed * CATCHING_UP))
   }
 
+  /** For how many more ms the listener hears nothing. A command is told at once, because the page stores it only then. */
+  #quietMs(): number {
+    const runs = this.#pace.mode === 'paced' || this.#pace.mode === 'until'
+    return this.#collects && runs && !this.#isUrgent ? Math.max(0, this.#clockSentAt + SITTING_FRAME - this.#realNow()) : 0
+  }
+
   /** Waits until there is something to do: the next event at this pace, a frame, or a command. */
-  async #rest(): Promise<void> {
+  async #rest(quiet: number): Promise<void> {
     const awaited = this.#acts.length > 0 || this.#stopping || this.#singleSteps.length > 0
-    const ms = awaited ? 0 : this.#restMs()
-    if (ms < SHORTEST_SLEEP) {
-      if (this.#realNow() - this.#clockSentAt >= FRAME) this.#tellClock()
-      return this.#host.turn()
-    }
-    this.#tellClock()
+    const ms = awaited ? 0 : Math.min(this.#restMs(), quiet || Infinity)
+    if (quiet === 0 && (ms >= SHORTEST_SLEEP || this.#realNow() - this.#clockSentAt >= FRAME)) this.#tellClock()
+    if (ms < SHORTEST_SLEEP) return this.#host.turn()
     const sleep = this.#host.sleep(ms)
     this.#wake = sleep.wake
     await sleep.done
@@ -234,7 +245,7 @@ export class LiveRun {
     const next = this.#world.nextTime()
     if (pace.mode === 'max') return next === null ? Infinity : 0
     const due = next === null ? Infinity : (next - this.#followed(pace.speed)) / 1e6 / pace.speed
-    return Math.min(Math.max(due, 0), this.#host.frame ?? FRAME)
+    return Math.min(Math.max(due, 0), this.#host.frame ?? (this.#collects ? SITTING_FRAME : FRAME))
   }
 
   #anchorHere(): void {
@@ -245,6 +256,7 @@ export class LiveRun {
     if (this.#events.length > 0) {
       this.#host.post({ type: 'events', runId: this.id, events: this.#events })
       this.#events = []
+      this.#isUrgent = false
       this.#world.forget()
     }
   }
