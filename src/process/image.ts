@@ -30,6 +30,9 @@ export interface ImageFile {
 /** `parts`: the names of the files and of the snapshot, in order. */
 export interface PackedFiles { path: string; size: number; sha256: string; parts: string[] }
 
+/** What the interpreter's file system needs of a file that it only reads. */
+export interface Archive { length: number; subarray(from: number, to: number): Uint8Array }
+
 export interface SandboxImage {
   manifest: ImageManifest
   /** pyodide.mjs's loadPyodide and pyodide.asm.mjs's default export. */
@@ -38,7 +41,7 @@ export interface SandboxImage {
   wasm: WebAssembly.Module
   /** Zip archives of the standard library, of the installed packages, and of python/faultline. All instances share them. */
   stdlib: Uint8Array
-  site: Uint8Array
+  site: Archive
   faultline: Uint8Array
   /** Unpacked packages with native extensions, by path below NATIVE_ROOT. */
   libs: Map<string, Uint8Array>

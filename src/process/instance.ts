@@ -1,6 +1,6 @@
 import { FileGuard } from './file-guard.ts'
 import { Heap } from './heap.ts'
-import type { EmscriptenModule, Pyodide, SandboxImage } from './image.ts'
+import type { Archive, EmscriptenModule, Pyodide, SandboxImage } from './image.ts'
 import { FAULTLINE_ZIP, NATIVE_ROOT, RARE_ARCHIVES, rareZip, SITE_ZIP, STDLIB_ZIP } from './image.ts'
 import type { MemoryImage } from './memory-image.ts'
 import { withExportsOf } from './pack-engine.ts'
@@ -58,7 +58,7 @@ function mountImage(module: EmscriptenModule, image: SandboxImage): void {
 }
 
 /** Mounts a file whose bytes may arrive later, for all instances at once. They are requested only when a program reads the file, and few do. */
-function shareArchive({ FS }: EmscriptenModule, path: string, bytes: () => Uint8Array, size?: number): void {
+function shareArchive({ FS }: EmscriptenModule, path: string, bytes: () => Archive, size?: number): void {
   Object.defineProperties(FS.lookupPath(path).node, { contents: { get: bytes }, usedBytes: { get: () => size ?? bytes().length } })
 }
 

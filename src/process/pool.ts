@@ -50,6 +50,7 @@ export class MachinePool {
   private readonly larger = new Map<Preloaded, SnapshotExtension>()
   private readonly finding = new Map<Preloaded, Promise<SnapshotExtension>>()
   private making = 0
+  private begun = 0
   private lastMade: Promise<void> = Promise.resolve()
 
   constructor(image: SandboxImage, options: PoolOptions) {
@@ -65,9 +66,9 @@ export class MachinePool {
   /** Resolves when the image's missing files have arrived; null if none are missing. */
   get rest(): Promise<void> | null { return this.image.rest }
 
-  /** Makes machines ahead of time until `count` are idle. A start meanwhile takes the first one that is ready. */
-  async prepare(count: number): Promise<void> {
-    while (this.idle.length < count) await this.makeOne()
+  /** Makes machines ahead of time until `count` are idle, or `most` have been made in all. A start meanwhile takes the first one that is ready. */
+  async prepare(count: number, most = Infinity): Promise<void> {
+    while (this.idle.length < count && this.begun < most) await this.makeOne()
   }
 
   /** Takes a machine with this memory. Synchronous if a machine is idle and the image has been used before. */
@@ -174,6 +175,7 @@ export class MachinePool {
   /** Makes a machine. Only one at a time is made until it waits for the memory, because WebAssembly's entry points are replaced meanwhile. */
   private makeOne(): Promise<void> {
     this.making++
+    this.begun++
     let onWaiting!: () => void
     const waits = new Promise<void>((resolve) => { onWaiting = resolve })
     const made = this.lastMade.then(() => this.make(onWaiting)).then(

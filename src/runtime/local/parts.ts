@@ -1,4 +1,5 @@
-import type { ImageManifest } from '../../process/image.ts'
+import type { Archive, ImageManifest } from '../../process/image.ts'
+import { blobArchive } from './blob-archive.ts'
 import { unpack } from './unpack.ts'
 
 /** The page's messages before the engine is ready: the files of the sandbox, one by one, and whether somebody is waiting. */
@@ -10,6 +11,9 @@ type PartMessage =
   /** A part that could not be fetched. It may be requested again. */
   | { type: 'lost'; name: string; reason: string }
   | { type: 'hurry' }
+
+/** Only workers have it. */
+declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer }
 
 const SNAPSHOT = 'snapshot'
 
@@ -42,6 +46,12 @@ export class Parts {
   async bytes(name: string): Promise<Uint8Array<ArrayBuffer>> {
     const part = await this.#part(name).promise
     return part instanceof Blob ? new Uint8Array(await part.arrayBuffer()) : part
+  }
+
+  /** Like `bytes`, but without a copy in this thread. */
+  async archive(name: string): Promise<Archive> {
+    const part = await this.#part(name).promise
+    return part instanceof Blob ? blobArchive(part.size, (from, to) => new Uint8Array(new FileReaderSync().readAsArrayBuffer(part.slice(from, to)))) : part
   }
 
   /** The snapshot, and a promise for its pages: a packed snapshot is available before they have arrived. */

@@ -41,7 +41,7 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
       module: (name) => { askForRare(optionalPath(name)); return parts.module(optionalPath(name)) },
     },
   }
-  image.rest = Promise.all([parts.bytes('stdlib.zip'), parts.bytes('site.zip')]).then(([stdlib, site]) => {
+  image.rest = Promise.all([parts.bytes('stdlib.zip'), parts.archive('site.zip')]).then(([stdlib, site]) => {
     Object.assign(image, { stdlib, site, rest: null })
   })
   return image
@@ -91,8 +91,8 @@ async function boot(port: MessagePort): Promise<void> {
   if (fit === 'made') port.postMessage({ type: 'snapshot', runId: '', bytes: image.snapshot })
   if (pool.inHurry) await new Promise((resolve) => { setTimeout(resolve, UNDISTURBED) })
   pool.inHurry = false
-  // Most labs have a few services, so their interpreters are made before anybody presses Run.
-  await pool.prepare(3)
+  // Most labs have a few services, so their interpreters are made before anybody presses Run. A large lab that already runs needs the memory more.
+  await pool.prepare(3, 5)
 }
 
 addEventListener('message', (event: MessageEvent) => {
