@@ -7,7 +7,7 @@ import { CLIENT, linkText, picture, runsModels } from '../../src/ui/panels/map/p
 import { wordsOf } from '../../src/ui/panels/model/states.ts'
 import { pointAt } from '../../src/ui/panels/map/route.ts'
 import { steadyPlaces } from '../../src/ui/panels/map/stableLayout.ts'
-import { LAG_MS, MAX_DOTS, MIN_MS, noPlayout, play, progress, settle } from '../../src/ui/panels/map/dotTiming.ts'
+import { LAG_MS, MAX_DOTS, MIN_MS, noPlayout, play, settle } from '../../src/ui/panels/map/dotTiming.ts'
 import { script } from '../telemetry/events.ts'
 import { lab } from './harness/lesson.ts'
 
@@ -302,16 +302,13 @@ describe('playout', () => {
     expect(Math.max(...playout.dots.map((d) => d.start))).toBeLessThanOrEqual(LAG_MS)
   })
 
-  it('moves dots from the caller to the callee and answers back, then lets them go', () => {
+  it('forgets dots that have arrived, so that their link has room again', () => {
     const playout = noPlayout()
-    play(playout, 'a', leg(1, 'request'), { id: 1, parent: null }, 0, 1)
-    play(playout, 'a', leg(1, 'response'), { id: 1, parent: null }, 0, 1)
-    const [there, back] = playout.dots
-    expect(progress(there!, MIN_MS / 2)).toBe(0.5)
-    expect(progress(back!, MIN_MS / 2)).toBeNull()
-    expect(progress(back!, MIN_MS * 1.25)).toBe(0.75)
-    expect(settle(playout, MIN_MS * 1.5)).toBe(true)
-    expect(playout.dots).toEqual([back])
-    expect(settle(playout, MIN_MS * 2)).toBe(false)
+    const next = (wall: number) => play(playout, 'a', leg(1, 'request'), { id: 1, parent: null }, wall, 1)
+    for (let i = 0; i < MAX_DOTS; i++) next(0)
+    settle(playout, MIN_MS - 1)
+    expect(next(MIN_MS - 1)).toBeNull()
+    settle(playout, MIN_MS)
+    expect(next(MIN_MS)).toMatchObject({ start: MIN_MS, end: 2 * MIN_MS })
   })
 })

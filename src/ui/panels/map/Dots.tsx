@@ -3,7 +3,7 @@ import type { LabEvent } from '../../../contract/events.ts'
 import type { Ns } from '../../../contract/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { linkId, type ExchangesView, type TopologyView } from '../../../telemetry/index.ts'
-import { noPlayout, play, progress, settle, type Playout } from './dotTiming.ts'
+import { noPlayout, play, settle, type Dot, type Playout } from './dotTiming.ts'
 import { pointAt, type Route } from './route.ts'
 import styles from './ServiceMap.module.css'
 
@@ -19,65 +19,68 @@ interface DotsProps {
   still: StillDot[] | null
 }
 
+/** The dots that move. `seen`: how many legs of each link have had their turn. */
+interface Moving { log: unknown; routes: unknown; seen: Map<string, number>; playout: Playout }
+
 const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
 
 /**
- * Requests and responses on their way. They are drawn without React, once per frame and only while something moves. With reduced motion,
+ * Requests and responses on their way. The browser animates them, so the page's own thread rests while they move. With reduced motion,
  * the number in flight beside the link replaces them.
  */
 export function Dots({ events, state, exchanges, routes, live, still }: DotsProps) {
-  const layer = useRef<SVGGElement>(null)
+  const layer = useRef<HTMLDivElement>(null)
   const { run } = useLessonStores()
-  const moving = useRef<{ log: unknown; seen: Map<string, number>; playout: Playout; frame: number }>(
-    { log: null, seen: new Map(), playout: noPlayout(), frame: 0 },
-  )
-  const shown = useRef(routes)
-  shown.current = routes
+  const moving = useRef<Moving>({ log: null, routes, seen: new Map(), playout: noPlayout() })
 
   useEffect(() => {
-    const now = moving.current
-    if (now.log !== events || !live) {
-      now.playout = noPlayout()
-      now.seen = new Map([...state.links].map(([id, link]) => [id, link.legs.length]))
-      now.log = events
-      if (still) draw(layer.current, still.map((dot) => ({ ...dot, waiting: false })), shown.current)
-      else draw(layer.current, [], shown.current)
-      return
+    if (moving.current.log !== events || !live) {
+      moving.current = { log: events, routes, seen: new Map([...state.links].map(([id, link]) => [id, link.legs.length])), playout: noPlayout() }
+      return layer.current!.replaceChildren()
     }
     if (reducedMotion()) return
-    takeNewLegs(now, state, exchanges, speedOf(run.getState().pace))
-    if (now.frame === 0 && (now.playout.dots.length > 0 || waiting(state).length > 0)) now.frame = requestAnimationFrame(tick)
-    function tick(wall: number) {
-      const moves = settle(now.playout, wall)
-      const dots = now.playout.dots.flatMap((dot) => {
-        const share = progress(dot, wall)
-        return share === null ? [] : [{ link: dot.link, share, way: dot.way, failed: dot.failed, waiting: false }]
-      })
-      const trying = waiting(state).map((link) => ({ link, share: 0.16, way: 'request' as const, failed: false, waiting: true }))
-      draw(layer.current, [...dots, ...trying], shown.current)
-      now.frame = moves ? requestAnimationFrame(tick) : 0
-    }
+    const wall = performance.now()
+    const fresh = newDots(moving.current, state, exchanges, wall, speedOf(run.getState().pace))
+    // If the boxes have moved, all dots go on along the new routes.
+    const hasMoved = moving.current.routes !== routes
+    if (hasMoved) layer.current!.replaceChildren()
+    moving.current.routes = routes
+    for (const dot of hasMoved ? moving.current.playout.dots : fresh) animate(layer.current!, dot, routes.get(dot.link), wall)
   })
-  useEffect(() => () => {
-    cancelAnimationFrame(moving.current.frame)
-    moving.current.frame = 0
-    moving.current.log = null
-  }, [])
-  return <g ref={layer} className={styles.dots} />
+  const resting = still?.map((dot) => ({ ...dot, kind: kindOf(dot) })) ?? waiting(state).map((link) => ({ link, share: 0.16, kind: 'waiting' }))
+  return (
+    <div className={styles.dots} aria-hidden="true">
+      {resting.map(({ link, share, kind }, i) => {
+        const route = routes.get(link)
+        return route && <i key={i} data-kind={kind} style={{ transform: placedAt(pointAt(route, share)) }} />
+      })}
+      <div ref={layer} />
+    </div>
+  )
 }
 
-function takeNewLegs(now: { seen: Map<string, number>; playout: Playout }, state: TopologyView, exchanges: ExchangesView, speed: number): void {
-  const wall = performance.now()
+function newDots({ seen, playout }: Moving, state: TopologyView, exchanges: ExchangesView, wall: number, speed: number): Dot[] {
   const fresh = [...state.links.values()].flatMap((link) => {
-    const legs = link.legs.slice(now.seen.get(link.id) ?? 0)
-    now.seen.set(link.id, link.legs.length)
+    const legs = link.legs.slice(seen.get(link.id) ?? 0)
+    seen.set(link.id, link.legs.length)
     return legs.map((leg) => ({ link: link.id, leg }))
   })
   fresh.sort((a, b) => a.leg.arrived - b.leg.arrived)
-  for (const { link, leg } of fresh) {
-    play(now.playout, link, leg, exchanges.byId.get(leg.exchange) ?? { id: leg.exchange, parent: null }, wall, speed)
-  }
+  settle(playout, wall)
+  return fresh.flatMap(({ link, leg }) => play(playout, link, leg, exchanges.byId.get(leg.exchange) ?? { id: leg.exchange, parent: null }, wall, speed) ?? [])
 }
+
+function animate(layer: HTMLElement, dot: Dot, route: Route | undefined, wall: number): void {
+  if (!route || route.length === 0) return
+  const element = layer.appendChild(document.createElement('i'))
+  element.dataset['kind'] = kindOf(dot)
+  const frames = route.steps.map((step) => ({ offset: Math.min(1, step.at / route.length), transform: placedAt(step) }))
+  const animation = element.animate(frames, { delay: dot.start - wall, duration: dot.end - dot.start, direction: dot.way === 'request' ? 'normal' : 'reverse' })
+  animation.onfinish = () => element.remove()
+}
+
+const kindOf = ({ way, failed }: Pick<Dot, 'way' | 'failed'>): string => (failed ? 'failed' : way)
+const placedAt = ({ x, y }: { x: number; y: number }): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
 
 const speedOf = (pace: { mode: string; speed?: number }) => (pace.mode === 'paced' ? (pace.speed ?? 1) : pace.mode === 'max' || pace.mode === 'until' ? 1e6 : 1)
 
@@ -101,26 +104,3 @@ export function dotsOfThePast(exchanges: ExchangesView, { environments }: Pick<T
 }
 
 const part = (from: Ns, to: Ns, t: Ns) => (to <= from ? 1 : (t - from) / (to - from))
-
-/** Reuses the layer's elements, so that a frame with 80 dots creates none. */
-function draw(layer: SVGGElement | null, dots: (StillDot & { waiting: boolean })[], routes: ReadonlyMap<string, Route>): void {
-  if (!layer) return
-  let used = 0
-  for (const dot of dots) {
-    const route = routes.get(dot.link)
-    if (!route) continue
-    const at = pointAt(route, dot.share)
-    const element = layer.children[used] ?? layer.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'path'))
-    used++
-    const kind = dot.waiting ? 'waiting' : dot.failed ? 'failed' : dot.way
-    if (element.getAttribute('data-kind') !== kind) {
-      element.setAttribute('data-kind', kind)
-      element.setAttribute('d', dot.failed ? CROSS : DISC)
-    }
-    element.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`)
-  }
-  while (layer.children.length > used) layer.lastChild!.remove()
-}
-
-const DISC = 'M 0 -4 a 4 4 0 1 1 0 8 a 4 4 0 1 1 0 -8 z'
-const CROSS = 'M -4.5 -3 L -3 -4.5 L 0 -1.5 L 3 -4.5 L 4.5 -3 L 1.5 0 L 4.5 3 L 3 4.5 L 0 1.5 L -3 4.5 L -4.5 3 L -1.5 0 z'

@@ -74,15 +74,8 @@ function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
                   const route = routes.get(link.id)
                   return route && <LinkLine key={link.id} link={link} route={route} />
                 })}
-                <Dots
-                  events={moment.events}
-                  state={state}
-                  exchanges={whole}
-                  routes={routes}
-                  live={moment.live}
-                  still={moment.live ? null : dotsOfThePast(whole, state, moment.now)}
-                />
               </svg>
+              <Dots events={moment.events} state={state} exchanges={whole} routes={routes} live={moment.live} still={moment.live ? null : dotsOfThePast(whole, state, moment.now)} />
               {shown.links.map((link) => {
                 const route = routes.get(link.id)
                 return route && <LinkButton key={link.id} link={link} route={route} status={status} />

@@ -12,7 +12,7 @@ export const LAG_MS = 1800
 /** The maximum number of dots on a link. More would show nothing new, and the rate is beside the link anyway. */
 export const MAX_DOTS = 10
 
-export interface Dot { link: string; way: Leg['way']; failed: boolean; label: string; start: number; end: number }
+export interface Dot { link: string; way: Leg['way']; failed: boolean; start: number; end: number }
 
 export interface Playout {
   dots: Dot[]
@@ -22,8 +22,8 @@ export interface Playout {
 
 export const noPlayout = (): Playout => ({ dots: [], arrivals: new Map() })
 
-/** Adds a leg that became known at `wall` ms. `speed`: virtual seconds per wall second. */
-export function play(playout: Playout, link: string, leg: Leg, exchange: Pick<Exchange, 'id' | 'parent'>, wall: number, speed: number): void {
+/** Adds a leg that became known at `wall` ms. `speed`: virtual seconds per wall second. Returns its dot, or null if the link is crowded. */
+export function play(playout: Playout, link: string, leg: Leg, exchange: Pick<Exchange, 'id' | 'parent'>, wall: number, speed: number): Dot | null {
   const arrivals = playout.arrivals
   const own = arrivals.get(exchange.id)
   const parent = exchange.parent === null ? undefined : arrivals.get(exchange.parent)
@@ -36,19 +36,14 @@ export function play(playout: Playout, link: string, leg: Leg, exchange: Pick<Ex
     if (parent) parent.last = Math.max(parent.last, end)
   }
   const crowd = playout.dots.reduce((n, dot) => n + (dot.link === link ? 1 : 0), 0)
-  if (crowd < MAX_DOTS) playout.dots.push({ link, way: leg.way, failed: leg.failed, label: leg.label, start, end })
+  if (crowd >= MAX_DOTS) return null
+  const dot = { link, way: leg.way, failed: leg.failed, start, end }
+  playout.dots.push(dot)
+  return dot
 }
 
-/** Removes dots that have arrived. Returns true while others still move. */
-export function settle(playout: Playout, wall: number): boolean {
+/** Forgets dots that have arrived. */
+export function settle(playout: Playout, wall: number): void {
   playout.dots = playout.dots.filter((dot) => dot.end > wall)
   if (playout.arrivals.size > 2000) playout.arrivals.clear()
-  return playout.dots.length > 0
-}
-
-/** Returns a dot's position on its link, from 0 at the caller to 1 at the callee; null before it starts. */
-export function progress(dot: Dot, wall: number): number | null {
-  if (wall < dot.start) return null
-  const share = Math.min(1, (wall - dot.start) / (dot.end - dot.start))
-  return dot.way === 'request' ? share : 1 - share
 }
