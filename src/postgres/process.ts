@@ -34,9 +34,9 @@ async function readParts(read: ReadFile): Promise<Parts> {
   return { program: compileProgram(await WebAssembly.compile(program)), files }
 }
 
-/** Makes PostgreSQL servers; the given factory creates all other processes. */
-export const withPostgres = (factory: ProcessFactory, read: ReadFile): ProcessFactory =>
-  ({ ...factory, create: (spec) => (spec.server === 'postgres' ? new PostgresProcess(spec, read) : factory.create(spec)) })
+/** Makes PostgreSQL servers; the given factory creates all other processes. `onWork` is called between the parts of a start, which can take seconds. */
+export const withPostgres = (factory: ProcessFactory, read: ReadFile, onWork: () => void = () => {}): ProcessFactory =>
+  ({ ...factory, create: (spec) => (spec.server === 'postgres' ? new PostgresProcess(spec, read, onWork) : factory.create(spec)) })
 
 interface Client { peer: Address; name: string; backend: Backend | null; conversation: Conversation | null; sent: number; waited: unknown }
 
@@ -52,6 +52,7 @@ interface Checkpoint extends Weighed {
 class PostgresProcess implements Process {
   readonly #spec: ProcessSpec
   readonly #read: ReadFile
+  readonly #onWork: () => void
   #entropy: ProcessSpec['entropy']
   readonly #clients = new Map<number, Client>()
   #files = new Map<string, Uint8Array>()
@@ -61,9 +62,10 @@ class PostgresProcess implements Process {
   #outputs: ProcessOutput[] = []
   #log = ''
 
-  constructor(spec: ProcessSpec, read: ReadFile) {
+  constructor(spec: ProcessSpec, read: ReadFile, onWork: () => void) {
     this.#spec = spec
     this.#read = read
+    this.#onWork = onWork
     this.#entropy = [...spec.entropy]
   }
 
@@ -177,9 +179,11 @@ class PostgresProcess implements Process {
     }
     const server = new PostgresServer(program, disk, this.#machine)
     this.#server = server
+    this.#onWork()
     if (left) await server.start(settingsOf(argv))
     else {
       await server.startNew(settingsOf(argv), hostRules(setup), statements(setup))
+      this.#onWork()
       await this.#runScripts(server, setup)
       this.#log += '\nPostgreSQL init process complete; ready for start up.\n\n'
     }
@@ -227,6 +231,7 @@ class PostgresProcess implements Process {
   async #runScript(server: PostgresServer, path: string, text: string, user: string, database: string): Promise<void> {
     let session = await LocalSession.open(server, user, database)
     for (const part of splitScript(text)) {
+      this.#onWork()
       try {
         if ('sql' in part) await session.run(part.sql)
         else if ('makes' in part) for (const sql of await session.run(part.makes)) await session.run(sql)

@@ -35,6 +35,16 @@ describe('the image of PostgreSQL', () => {
     expect(outputs.at(-1)).toMatchObject({ kind: 'exit', code: 1 })
   })
 
+  it('shows that it lives before each statement of its scripts, so that a slow start does not count as a hang', async () => {
+    const signsWith = async (script: string): Promise<number> => {
+      let signs = 0
+      const db = await withPostgres(factory, read, () => { signs++ }).create({ ...SPEC, files: { '/docker-entrypoint-initdb.d/1.sql': script } })
+      await db.step(0, [{ kind: 'start' }])
+      return signs
+    }
+    expect([await signsWith(''), await signsWith('select 1; select 2; select 3;')]).toEqual([2, 5])
+  })
+
   it('[J5] runs its scripts, and keeps the data that are on a volume', async () => {
     const script = new TextEncoder().encode('create table t (a text); insert into t values (\'kept\');')
     const shell = new TextEncoder().encode('psql -v ON_ERROR_STOP=1 -U "$POSTGRES_USER" <<EOSQL\nselect \'insert into t values (\'\'$POSTGRES_DB\'\')\'\\gexec\nEOSQL\n')

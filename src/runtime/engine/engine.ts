@@ -137,7 +137,7 @@ export class Engine {
   /** `cache` is only for Python's processes: a cached one has no disk that it could leave to the next, and a database needs that. */
   #factory(request: RunRequest, cache?: StepCache): ProcessFactory {
     const programs = createProcessFactory(this.#pool, this.#platform, { limits: limitsOf(request) })
-    return withPostgres(cache?.wrap(programs, String(request.limits.memory)) ?? programs, this.#pool.optional.bytes)
+    return withPostgres(cache?.wrap(programs, String(request.limits.memory)) ?? programs, this.#pool.optional.bytes, () => this.showLife())
   }
 
   /** Runs `work` with a place for the services that a check keeps separate, if there can be one. */
