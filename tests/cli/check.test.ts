@@ -96,6 +96,13 @@ describe('faultline check', () => {
     expect(good!.ok).toBe(true)
   })
 
+  it('reports lessons in their order, although the next one begins while a sandbox is free', async () => {
+    const slow = lesson({ 'mutants/created/greeter/main.py': `for _ in range(3_000_000): pass\n${lesson()['mutants/created/greeter/main.py']}` })
+    const { stdout } = await faultline(inCourse(slow, lesson(), lesson()), 'check', '--jobs', '2')
+    const words = stdout.split('\n').flatMap((line) => /0\d-hello|(?<=\u2713 )(starter|solution|mutant)/.exec(line)?.[0] ?? [])
+    expect(words).toEqual(['01-hello', '02-hello', '03-hello'].flatMap((name) => [name, 'starter', 'solution', 'mutant']))
+  })
+
   it('names the file of a broken lab as it lies in the lesson', async () => {
     const broken = 'services:\n  greeter:\n    build: ./greeter\n    comand: x\n'
     const { code, stdout } = await faultline(inCourse(lesson({ 'mutants/created/compose.yaml': broken }), lesson({ 'solution/compose.yaml': broken })), 'check', '--jobs', '1')

@@ -5,6 +5,7 @@ export class Workers {
   readonly #runtimes: SandboxRuntime[]
   readonly #idle: SandboxRuntime[]
   readonly #waiting: ((runtime: SandboxRuntime) => void)[] = []
+  #onIdle = (): void => {}
 
   constructor(count: number, make: () => SandboxRuntime) {
     this.#runtimes = Array.from({ length: count }, make)
@@ -18,8 +19,16 @@ export class Workers {
     } finally {
       const next = this.#waiting.shift()
       if (next) next(runtime)
-      else this.#idle.push(runtime)
+      else {
+        this.#idle.push(runtime)
+        this.#onIdle()
+      }
     }
+  }
+
+  /** Resolves when a sandbox has finished a task and finds no other. Only the latest call is answered. */
+  outOfWork(): Promise<void> {
+    return new Promise((resolve) => { this.#onIdle = resolve })
   }
 
   dispose(): void {

@@ -23,13 +23,10 @@ export async function checkCommand(paths: string[], options: CheckCommand): Prom
   const workers = new Workers(options.jobs ?? Math.min(MAX_JOBS, availableParallelism()), () => createProcessRuntime())
   const release = onInterrupt(() => workers.dispose())
   const started = performance.now()
-  const reports: LessonReport[] = []
-  try {
-    for (const dir of dirs) reports.push(await checkOne(dir, options, workers))
-  } finally {
+  const reports = await checkAll(dirs, options, workers).finally(() => {
     release()
     workers.dispose()
-  }
+  })
   const ok = reports.every((report) => report.ok)
   if (options.json) sayJson({ ok, lessons: reports.map(jsonOf) })
   else sayTotal(reports, performance.now() - started)
@@ -64,29 +61,48 @@ async function noLesson(dir: string): Promise<string> {
 
 const isThere = (file: string): Promise<boolean> => stat(file).then(() => true, () => false)
 
-async function checkOne(dir: string, options: CheckCommand, workers: Workers): Promise<LessonReport> {
+/** Prints a part of a lesson's report, once the lessons before it have printed theirs. */
+type InTurn = (print: () => void) => void
+
+/** A lesson begins as soon as the one before it leaves a sandbox without work. */
+async function checkAll(dirs: string[], options: CheckCommand, workers: Workers): Promise<LessonReport[]> {
+  let reports = Promise.resolve<LessonReport[]>([])
+  for (const dir of dirs) {
+    const before = reports
+    let printed: Promise<unknown> = before.catch(() => {})
+    const report = checkOne(dir, options, workers, (print) => { if (!options.json) printed = printed.then(print) })
+    reports = Promise.all([before, report]).then(([earlier, one]) => printed.then(() => [...earlier, one]))
+    await Promise.race([reports, report, workers.outOfWork()])
+  }
+  return reports
+}
+
+async function checkOne(dir: string, options: CheckCommand, workers: Workers, inTurn: InTurn): Promise<LessonReport> {
   const loaded = await loadLesson(dir)
   const { id, title } = loaded.lesson
-  if (!options.json) say(`${strong(path.normalize(dir))}  ${dim(title)}`)
+  const line = (text: string): void => inTurn(() => say(text))
+  const sayBroken = (problem: string): void => line(`  ${mark(false)} ${indent(problem, '    ').trimStart()}`)
+  line(`${strong(path.normalize(dir))}  ${dim(title)}`)
   try {
     const world = await loadWorld(dir)
-    const tell = options.json ? () => {} : teller(options)
+    const sayVariant = teller(options)
+    const tell = (variant: VariantReport): void => inTurn(() => sayVariant(variant))
     const report = await checkLesson(dir, loaded, world, options, workers, tell)
     for (const [i, other] of (loaded.variants ?? []).entries()) {
       if (i === 0 || report.broken.length > 0) continue
-      if (!options.json) say(dim(`  variant ${i + 1} of ${loaded.variants!.length}: ${Object.entries(other.drawn ?? {}).map(([name, value]) => `${name} ${value}`).join(', ')}`))
+      line(dim(`  variant ${i + 1} of ${loaded.variants!.length}: ${Object.entries(other.drawn ?? {}).map(([name, value]) => `${name} ${value}`).join(', ')}`))
       const { variants, ok } = await checkLesson(dir, options.mutant === undefined ? mutantsInTurn(other, i, loaded.variants!.length) : other, world, { ...options, fix: false }, workers, tell)
       report.variants.push(...variants)
       report.ok &&= ok
     }
-    if (!options.json) for (const problem of report.broken) say(`  ${mark(false)} ${indent(problem, '    ').trimStart()}`)
-    if (!options.json) for (const want of report.wants) say(dim(`    still missing: ${want}`))
+    report.broken.forEach(sayBroken)
+    for (const want of report.wants) line(dim(`    still missing: ${want}`))
     return report
   } catch (error) {
     // A wrong option (--mutant of another lesson) ends the command. A lesson that cannot run does not stop the others.
     if (error instanceof UsageError && error.problems.length === 0) throw error
     const broken = error instanceof UsageError ? [error.message, ...error.problems.map((p) => problemText(p))] : [messageOf(error)]
-    if (!options.json) for (const problem of broken) say(`  ${mark(false)} ${indent(plain(problem), '    ').trimStart()}`)
+    broken.map(plain).forEach(sayBroken)
     return { id, title, broken, variants: [], ok: false, wants: [] }
   }
 }
