@@ -17,6 +17,7 @@ async def read() -> None:
         auto_offset_reset="earliest",
         enable_auto_commit=False,
         fetch_max_wait_ms=10_000,
+        consumer_timeout_ms=2_000,
     )
     async with consumer:
         async for message in consumer:
