@@ -22,6 +22,8 @@ export interface Frames {
 
 /** For each ms spent on drawing the run, this many are kept free for typing, scrolling and the dots on the map. */
 const REST = 2
+/** While a sitting skips ahead, the lab needs the processor more than the panels do. They are drawn after so many ms. */
+const WHILE_SKIPPING = 3000
 /**
  * The most that one frame passes on, in characters of output: some thousands of lines, which the panels process in a
  * few ms. A long log comes in many pieces (SPEC L2), so it is spread over several frames and delays none.
@@ -52,12 +54,14 @@ export function createDisplayedLog(run: StoreApi<RunState>, frames: Frames): { s
 
   const store = createStore<DisplayedLog>()(() => take(run.getState()))
   let restUntil = 0
+  let drawnAt = -Infinity
   let cancel: (() => void) | null = null
 
   const beat = () => {
     cancel = null
     const began = frames.now()
     if (began < restUntil) return schedule()
+    drawnAt = began
     store.setState(take(run.getState()))
     frames.soon(() => {
       const ended = frames.now()
@@ -67,8 +71,10 @@ export function createDisplayedLog(run: StoreApi<RunState>, frames: Frames): { s
   }
   const schedule = () => { cancel ??= frames.next(beat) }
   const changed = () => {
-    const { events, clock } = run.getState()
+    const { events, clock, began, pace, status } = run.getState()
     if (events !== source && events.length > 0) store.setState(take(run.getState()))
+    // No frame is needed to end this wait: a lab that skips ahead keeps sending news.
+    if (began?.forwardOnly && pace.mode === 'until' && status === 'running' && frames.now() < drawnAt + WHILE_SKIPPING) return
     if (events !== source || events.length > taken.length || clock.now !== store.getState().now) schedule()
   }
   return {

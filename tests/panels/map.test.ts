@@ -5,7 +5,7 @@ import { faults, functions, linkId, timeline, topology, type Leg } from '../../s
 import { place, type Placement } from '../../src/ui/panels/map/layout.ts'
 import { CLIENT, linkText, picture, runsModels } from '../../src/ui/panels/map/picture.ts'
 import { wordsOf } from '../../src/ui/panels/model/states.ts'
-import { pointAt } from '../../src/ui/panels/map/route.ts'
+import { cornersOf, pointAt, smooth } from '../../src/ui/panels/map/route.ts'
 import { steadyPlaces } from '../../src/ui/panels/map/stableLayout.ts'
 import { LAG_MS, MAX_DOTS, MIN_MS, noPlayout, play, settle } from '../../src/ui/panels/map/dotTiming.ts'
 import { script } from '../telemetry/events.ts'
@@ -300,6 +300,13 @@ describe('playout', () => {
     for (let i = 0; i < 100; i++) play(playout, 'a', leg(i, 'request'), { id: i, parent: i - 1 }, 0, 1)
     expect(playout.dots).toHaveLength(MAX_DOTS)
     expect(Math.max(...playout.dots.map((d) => d.start))).toBeLessThanOrEqual(LAG_MS)
+  })
+
+  it('follows a route within a pixel, with few of its points', () => {
+    const bent = smooth([{ x: 0, y: 0 }, { x: 90, y: 70 }, { x: 300, y: 70 }], { x: 90, y: 70 }, 'LR')
+    const short = { ...bent, steps: cornersOf(bent.steps) }
+    expect(short.steps.length).toBeLessThan(bent.steps.length / 3)
+    for (let share = 0; share <= 1; share += 0.01) expect(Math.hypot(pointAt(bent, share).x - pointAt(short, share).x, pointAt(bent, share).y - pointAt(short, share).y)).toBeLessThan(1)
   })
 
   it('forgets dots that have arrived, so that their link has room again', () => {

@@ -98,3 +98,16 @@ it('says nothing more once nobody looks', () => {
   frames.frame()
   expect(beats()).toBe(0)
 })
+
+it('[Z4] draws a sitting that skips ahead every three seconds, and at once when it has arrived', () => {
+  const { run, frames, pulse, batch, beats } = watched(0)
+  run.setState({ began: { forwardOnly: true }, pace: { mode: 'until', t: 1e12 }, status: 'running' } as RunState)
+  for (let i = 0; i < 500; i++) {
+    batch()
+    frames.frame()
+  }
+  expect(beats()).toBe(3)
+  run.setState({ pace: { mode: 'paced', speed: 1 } })
+  frames.frame()
+  expect(pulse.store.getState().version).toBe(500)
+})

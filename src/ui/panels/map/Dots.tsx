@@ -4,7 +4,7 @@ import type { Ns } from '../../../contract/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { linkId, type ExchangesView, type TopologyView } from '../../../telemetry/index.ts'
 import { noPlayout, play, settle, type Dot, type Playout } from './dotTiming.ts'
-import { pointAt, type Route } from './route.ts'
+import { cornersOf, pointAt, type Route } from './route.ts'
 import styles from './ServiceMap.module.css'
 
 /** A dot that does not move: the position of a message at an earlier moment. */
@@ -34,13 +34,15 @@ export function Dots({ events, state, exchanges, routes, live, still }: DotsProp
   const moving = useRef<Moving>({ log: null, routes, seen: new Map(), playout: noPlayout() })
 
   useEffect(() => {
-    if (moving.current.log !== events || !live) {
+    const { began, pace } = run.getState()
+    // A sitting that skips ahead would fill every link with dots, for minutes.
+    if (moving.current.log !== events || !live || (began?.forwardOnly && pace.mode === 'until')) {
       moving.current = { log: events, routes, seen: new Map([...state.links].map(([id, link]) => [id, link.legs.length])), playout: noPlayout() }
       return layer.current!.replaceChildren()
     }
     if (reducedMotion()) return
     const wall = performance.now()
-    const fresh = newDots(moving.current, state, exchanges, wall, speedOf(run.getState().pace))
+    const fresh = newDots(moving.current, state, exchanges, wall, speedOf(pace))
     // If the boxes have moved, all dots go on along the new routes.
     const hasMoved = moving.current.routes !== routes
     if (hasMoved) layer.current!.replaceChildren()
@@ -74,9 +76,21 @@ function animate(layer: HTMLElement, dot: Dot, route: Route | undefined, wall: n
   if (!route || route.length === 0) return
   const element = layer.appendChild(document.createElement('i'))
   element.dataset['kind'] = kindOf(dot)
-  const frames = route.steps.map((step) => ({ offset: Math.min(1, step.at / route.length), transform: placedAt(step) }))
-  const animation = element.animate(frames, { delay: dot.start - wall, duration: dot.end - dot.start, direction: dot.way === 'request' ? 'normal' : 'reverse' })
+  const effect = new KeyframeEffect(effectAlong(route))
+  effect.target = element
+  effect.updateTiming({ delay: dot.start - wall, duration: dot.end - dot.start, direction: dot.way === 'request' ? 'normal' : 'reverse' })
+  const animation = new Animation(effect)
   animation.onfinish = () => element.remove()
+  animation.play()
+}
+
+/** Keyframes are expensive, so a route has few, and its dots share them. */
+const effects = new WeakMap<Route, KeyframeEffect>()
+
+function effectAlong(route: Route): KeyframeEffect {
+  const effect = effects.get(route) ?? new KeyframeEffect(null, cornersOf(route.steps).map((step) => ({ offset: Math.min(1, step.at / route.length), transform: placedAt(step) })))
+  effects.set(route, effect)
+  return effect
 }
 
 const kindOf = ({ way, failed }: Pick<Dot, 'way' | 'failed'>): string => (failed ? 'failed' : way)

@@ -107,5 +107,16 @@ export function pointAt({ steps, length }: Route, share: number): Point {
   return { x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part }
 }
 
+/** Leaves out the steps that are less than a pixel from a straight line between those that stay (Douglas-Peucker). */
+export function cornersOf(steps: Route['steps']): Route['steps'] {
+  const [first, last] = [steps[0]!, steps.at(-1)!]
+  const off = steps.map(({ x, y, at }) => {
+    const part = (at - first.at) / (last.at - first.at || 1)
+    return Math.hypot(x - first.x - (last.x - first.x) * part, y - first.y - (last.y - first.y) * part)
+  })
+  const furthest = off.indexOf(Math.max(...off))
+  return off[furthest]! < 1 ? [first, last] : [...cornersOf(steps.slice(0, furthest + 1)), ...cornersOf(steps.slice(furthest)).slice(1)]
+}
+
 const round = (n: number) => Math.round(n * 10) / 10
 const text = (p: Point) => `${round(p.x)} ${round(p.y)}`
