@@ -44,6 +44,7 @@ export function fakeBrowser(): FakeBrowser {
         stored.set(draft.lessonId, structuredClone(draft))
         return 'saved'
       },
+      remove: async (id) => void stored.delete(id),
     },
     journal: {
       kept,

@@ -156,6 +156,17 @@ it('[Z8] the incident of the day has the date as its seed, and a new one comes t
   expect((await tab(true)).state().record.seed).toBe(20270102)
 })
 
+it('[Z4] a new sitting removes the draft of the one that it replaces', async () => {
+  const { tab, away, browser } = candidate()
+  const yesterday = await tab(true)
+  yesterday.workspace.getState().edit('shop/hi.txt', 'typed\n')
+  await yesterday.dispose()
+  expect(browser.drafts.stored.size).toBe(1)
+  away(86_400)
+  await tab(true)
+  expect(browser.drafts.stored.size).toBe(0)
+})
+
 it('[Z4] a new sitting that the browser refuses to store runs as itself, and leaves the stored one whole', async () => {
   const { tab, away, browser } = candidate()
   const yesterday = await tab(true)

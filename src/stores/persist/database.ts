@@ -44,6 +44,7 @@ export function openDatabase(owner = '', place = ''): Database {
         await Promise.all([transaction.store.put({ ...draft, place }), transaction.done])
         return 'saved'
       },
+      remove: async (lessonId) => (await open()).delete('drafts', lessonId),
     },
     progress: {
       load: async () => (await open()).getAll('progress'),

@@ -26,6 +26,7 @@ export interface DraftStorage {
    * If the browser refuses to store it (full, blocked), rejects with a message for the learner.
    */
   save(draft: Draft, follows: number): Promise<'saved' | 'conflict'>
+  remove(lessonId: string): Promise<void>
 }
 
 /** The difference between one draft and the next. */

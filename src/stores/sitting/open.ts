@@ -56,8 +56,12 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
         format: 'faultline-sitting', version: 1, lesson: lesson.id, edition: editionOf(planOf(lesson, { seed, day })), seed, ...(day === undefined ? {} : { day }),
         commands: [], handedIn: null, report: NO_REPORT, hash: '',
       }
+      const replaced = storage.read()
       storage.writeRecord(record)
-      storage.writeClock({ now: 0, seen: ports.now(), paused: 0, delivered: 0, draft: ports.newId() })
+      if (!storage.writeClock({ now: 0, seen: ports.now(), paused: 0, delivered: 0, draft: ports.newId() }) || replaced === null) return
+      // Nothing leads to the draft of the replaced sitting any more. If it cannot be removed, it only takes room.
+      ports.journal.clear(draftOf(replaced))
+      ports.drafts.remove(draftOf(replaced)).catch(() => {})
     },
     open() {
       const kept = current()!
@@ -66,8 +70,10 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
   }
 }
 
+const draftOf = ({ record, clock }: Kept): string => `${record.lesson}@${clock.draft}`
+
 async function openSitting(lesson: Lesson, plan: Plan, storage: KeptSitting, kept: Kept, { settings, progress, ports }: Around): Promise<LessonStores> {
-  const own: Lesson = { ...lesson, id: `${lesson.id}@${kept.clock.draft}`, start: plan.platform }
+  const own: Lesson = { ...lesson, id: draftOf(kept), start: plan.platform }
   const { draft, stored, problem } = await loadDraft(own.id, ports)
   const workspace = createWorkspace(own, draft)
   if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
