@@ -26,6 +26,11 @@ UNKNOWN = (
 )
 PATIENT = "A refund must not get lost because a service is down for a moment. Repeat the DELETE until there is a response, as `ask` does."
 ALL_OF_THEM = "One order that is refused must not keep the others from being finished. Raise the 409 only in the endpoint, and not in what runs after a restart."
+TOO_EARLY = "The customer was refused before the money was back. Wait for the response to each DELETE, and only then raise the 409."
+IN_A_TASK = (
+    "Orders takes no requests until the lifespan reaches its `yield`, and an old order may wait for a long time. Do not await the old orders there. "
+    "Finish them in a task: `asyncio.create_task(resume())`."
+)
 
 
 @pytest.mark.points(1)
@@ -48,12 +53,18 @@ def test_delivered(lab):
 def test_refused(lab):
     """If one service refuses, the customer gets the money back, and the item goes back"""
     for number, (order, why) in enumerate(((ISLAND, "there was no ferry"), ({"item": "kettle", "city": "Berlin"}, "there was no kettle left")), 1):
-        response = place(lab, f"o-{number}", order)
+        with lab.fault("latency", latency=200, from_="orders", to="payments"):
+            response = place(lab, f"o-{number}", order)
+            at_once = books(lab)
         lab.sleep(5)
         assert books(lab) == (0, 0, 0), f"{why}, and afterwards {in_words(books(lab))}, expected nothing of it"
         lab.hint("Tell the customer that the order was refused: raise the 409 after everything has been undone.")
         good = 400 <= response.status < 500 or response.status == 202
         assert good, f"{why}, and PUT /orders/o-{number} got {described(response)}, expected 409"
+        lab.hint(TOO_EARLY)
+        assert response.status == 202 or at_once == (0, 0, 0), (
+            f"{why}. When the customer got the {response.status}, {in_words(at_once)}, expected that everything was undone by then"
+        )
         lab.hint(UNDO)
 
 
@@ -81,6 +92,7 @@ def test_decided(lab):
     # The first three requests of orders are the steps, and the others undo them.
     for request in (4, 5, 6):
         lab.put("http://delivery:8002/weather", json={"storm": True})
+        since = lab.now
         with lab.fault("restart", to="orders", at="http.request", side="from", nth=request, delay=1000):
             place(lab, f"o-{request}", ISLAND)
             lab.put("http://delivery:8002/weather", json={"storm": False})
@@ -89,6 +101,11 @@ def test_decided(lab):
         crashed = lab.events("process.exit", process="orders")
         lab.hint(DECIDED if found[2] else UNDO_ON if crashed else UNDO)
         expect_whole(found, f"there was no ferry{', orders crashed while it was undoing the steps, and then the ferry sailed again' if crashed else ''}")
+        sent = lab.events("http.request", from_="orders", since=since)
+        undone = next((one.t for one in sent if one.method == "DELETE"), lab.now)
+        again = [one.to for one in sent if one.method == "PUT" and one.t > undone]
+        lab.hint(DECIDED)
+        assert not again, f"orders crashed while it was undoing the steps. After the restart, it sent {again[0]} a PUT for this order again, expected only DELETEs"
 
 
 @pytest.mark.points(2)
@@ -122,8 +139,11 @@ def test_several(lab):
         for number, order in enumerate((ISLAND, BERLIN, ISLAND, BERLIN)):
             place(lab, f"o-{number}", order, timeout=0.1)
         lab.crash("orders")
-    lab.restart("orders")
-    lab.wait_ready("orders")
+    with lab.fault("down", from_="orders", to="delivery"):
+        lab.restart("orders")
+        started = lab.wait(lambda: lab.get("http://orders:8001/health", timeout=1).ok, within=5, every=0.5)
+    lab.hint(IN_A_TASK)
+    assert started, "orders was restarted with four unfinished orders while delivery was down. After 5 s, GET /health still failed, expected 200"
     lab.sleep(20)
     found = books(lab)
     lab.hint(ALL_OF_THEM if found[0] < 180 else UNDO_ON if found[2] else RESUME)
