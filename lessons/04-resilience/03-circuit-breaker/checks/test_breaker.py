@@ -41,12 +41,34 @@ def test_stops_calling(lab):
     lab.sleep(3)
     lab.hint("An open breaker stays open for 5 s, whether or not payments has recovered. Compare time.monotonic() with the time at which it opened.")
     expect_refused(lab, "payments had failed twenty calls 3 s ago")
+    start_afresh(lab)
+    lab.burst(ORDER, times=5)
+    since = lab.now
+    fail_calls(lab, 5)
+    sent = len(requests(lab, since))
+    lab.hint("The breaker opened too early. Wait until five of the last ten calls have failed, and record each result only once.")
+    assert sent >= 5, f"payments responded to five calls, and then failed all others. Orders stopped calling it after {counted(sent)} had failed, expected 5"
+    lab.hint("The breaker opened too late. Five failures among the last ten calls are enough: compare with `>=`, after you have added the newest result.")
+    expect_refused(lab, "payments had failed five of the last ten calls")
+    start_afresh(lab)
+    lab.burst(ORDER, times=5)
+    mood(lab, status=503)
+    since = lab.now
+    for _ in range(2):
+        lab.get(ORDER)
+    sent = len(requests(lab, since))
+    since = lab.now
+    lab.get(ORDER)
+    # A breaker around the retries has counted only two failures so far, and is rightly still closed.
+    if not requests(lab, since):
+        lab.hint("The retries of a call went on although the breaker had opened. Check `allows_call` inside the loop, before each attempt.")
+        assert sent <= 5, f"five failed attempts had opened the breaker, and orders still sent payments {counted(sent - 5)} for the same call, expected none"
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint("A call has failed if it got a 5xx, or no response at all. `ask` sees both: the response is None after a timeout, and when the connection was refused.")
 def test_every_kind_of_failure(lab):
-    """Timeouts and refused connections open the breaker, too"""
+    """Timeouts, refused connections and a 500 open the breaker, too"""
     for fault, when in (({"type": "latency", "latency": 3000}, "timed out"), ({"type": "down"}, "been refused a connection")):
         with lab.fault(**fault, to="payments"):
             lab.burst(ORDER, times=20)
@@ -57,8 +79,11 @@ def test_every_kind_of_failure(lab):
             f"twenty calls to payments had {when}, and for the next one orders tried to connect {tried} times and took {shown.elapsed:.2f} s, "
             "expected no attempt and a response within 0.1 s"
         )
-        lab.restart("orders")  # with a closed breaker
-        lab.wait_ready("orders")
+        start_afresh(lab)
+    mood(lab, status=500)
+    lab.burst(ORDER, times=20)
+    lab.hint("Every status from 500 on is a failure, not only 503. `response.is_server_error` is true for all of them.")
+    expect_refused(lab, "payments had just returned 500 for twenty calls")
 
 
 @pytest.mark.points(2)
@@ -124,9 +149,25 @@ def test_refuses_at_once(lab):
     lab.hint("Retry-After says how many seconds are left until the breaker lets a call through. Round up, so that nobody comes back too early.")
     assert 1 <= int(wait) <= OPEN_FOR, f"the breaker was open, and the 503 had Retry-After: {wait}, expected 1 to {OPEN_FOR}"
     mood(lab)
-    lab.sleep(int(wait))
-    paid = lab.post(f"{ORDERS}/o-2/payment")
-    assert paid.status == 201, f"payments had recovered, the caller came back after Retry-After: {wait}, and got {described(paid)}, expected 201"
+    # Callers keep coming until one gets through. That shows whether the others were told the right time.
+    told = [(since, int(wait))]
+    while paid.status == 503 and lab.now < since + OPEN_FOR + 1:
+        lab.sleep(0.2)
+        now = lab.now
+        paid = lab.post(f"{ORDERS}/o-2/payment")
+        if paid.status == 503 and paid.headers.get("retry-after", "").isdecimal():
+            told.append((now, int(paid.headers["retry-after"])))
+    if paid.status != 201:
+        lab.hint(NO_TRIAL + " A refused call must not put off the trial.")
+    assert paid.status == 201, f"payments had been healthy for 6 s, and POST /orders/o-2/payment got {described(paid)}, expected 201"
+    last_refused = told[-1][0]
+    for at, seconds in told:
+        assert at + seconds > last_refused, (
+            f"a caller got Retry-After: {seconds}, and the breaker still refused a call {last_refused - at:.1f} s later, expected that the wait is long enough"
+        )
+    lab.hint("Retry-After has to get smaller while the breaker is open. Send the seconds that are left until the trial, not the whole 5 s.")
+    for at, seconds in told:
+        assert at + seconds <= now + 1.1, f"a caller got Retry-After: {seconds}, and the breaker let a call through {now - at:.1f} s later, expected at most 1 s too much"
 
 
 @pytest.mark.points(3)
@@ -196,6 +237,20 @@ def test_one_for_each(lab):
     assert delivery.status == 200 and delivery.json()["parcel"] == "on its way", (
         f"payments was down and the carrier healthy, and GET /orders/o-1/delivery got {described(delivery)}, expected the parcel on its way"
     )
+    start_afresh(lab)
+    fail_calls(lab, 4)
+    lab.arm("http_abort", httpStatus=503, to="carrier", duration=20)
+    lab.get(DELIVERY)
+    lab.sleep(0.1)
+    delivery = lab.get(DELIVERY)
+    lab.hint(
+        "Either the breaker opens too early, or the failures of payments counted against the carrier. "
+        "All objects of a class share a deque that is created in the class itself. "
+        "Create it in `__init__`, so that each breaker has its own."
+    )
+    assert delivery.status == 200 and delivery.json()["parcel"] == "on its way", (
+        f"payments had failed four calls and the carrier one, and GET /orders/o-1/delivery got {described(delivery)}, expected the parcel on its way"
+    )
     lab.hint("Only payments has a breaker. The carrier can fail as well, so give it one of its own.")
     with lab.fault("http_abort", httpStatus=503, to="carrier"):
         lab.burst(DELIVERY, times=20)
@@ -234,6 +289,20 @@ def open_breaker(lab):
     """Let payments fail everything, until any breaker is open."""
     mood(lab, status=503)
     lab.burst(ORDER, times=20)
+
+
+def fail_calls(lab, times):
+    """Let so many calls fail, each with a single attempt: the Retry-After leaves no time for a retry."""
+    mood(lab, status=503, retry_after=2)
+    for _ in range(times):
+        lab.get(ORDER)
+
+
+def start_afresh(lab):
+    """Payments is healthy, and all breakers are closed."""
+    mood(lab)
+    lab.restart("orders")
+    lab.wait_ready("orders")
 
 
 def mood(lab, **settings):

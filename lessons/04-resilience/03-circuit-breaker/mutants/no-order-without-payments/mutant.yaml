@@ -1,6 +1,7 @@
 # The breaker is open, and nobody sees an order any more.
 fails:
   - test_stops_calling
+  - test_every_kind_of_failure
   - test_one_success_is_not_enough
   - test_a_failed_trial
   - test_a_late_success
