@@ -92,7 +92,10 @@ def test_gives_places_back(lab):
     """After failed calls, all places are free again"""
     for fault in ({"type": "http_abort", "httpStatus": 500}, {"type": "down"}, {"type": "latency", "latency": 5000}):
         with lab.fault(**fault, to="carrier"):
-            lab.burst(DELIVERY, times=12)
+            slowest = max(response.elapsed for response in lab.burst(DELIVERY, times=12))
+        if slowest > 2.5:
+            lab.hint("A call without a timeout keeps its place for too long. The 0.3 s only limit the wait for a place. Keep `CALL_TIMEOUT` around the call itself.")
+            pytest.fail(f"the carrier did not respond, and a caller waited for {slowest:.1f} s, expected at most 0.3 s for a place and 2 s for the call")
     lab.sleep(3)
     served = sum(map(is_delivery, lab.burst(DELIVERY, times=PLACES)))
     assert served == PLACES, f"the carrier had recovered from three failures, ten callers came at once, and {served} of them got their delivery, expected all"
