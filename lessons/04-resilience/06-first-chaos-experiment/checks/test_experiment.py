@@ -1,4 +1,4 @@
-"""Runs the learner's experiment on two versions of orders: one without a timeout, and one with it."""
+"""Runs the learner's experiment on three versions of orders: without a timeout, with one that is too long, and with a good one."""
 
 import pytest
 
@@ -17,6 +17,9 @@ def test_finds_the_weakness(lab):
     run = lab.experiment(FILE, on="no-timeout")
     lab.hint(why_not(run, lab))
     assert run.deviated, f"the experiment ran on {NO_TIMEOUT}, and did not find that. {run.verdict}"
+    run = lab.experiment(FILE, on="long-timeout")
+    lab.hint("The probe allows more time than orders has promised. Let it wait for 1 s, and no longer.")
+    assert run.deviated, f"the experiment ran on an orders service that gives up on payments only after 1.2 s, and did not find that. {run.verdict}"
 
 
 @pytest.mark.points(2)
@@ -47,8 +50,8 @@ def test_cleans_up(lab):
     run = lab.experiment(FILE, on="no-timeout")
     if run.journal["experiment"].get("rollbacks") and not run.journal["rollbacks"]:
         lab.hint("There are rollbacks, but they were not run: the probe got no response. Run them always.")
-    # A fault with a duration ends by itself.
-    lab.sleep(30)
+    elif any(getattr(one.scope, "duration", None) for one in lab.events("fault.arm")):
+        lab.hint("A duration ends the fault only later, and customers suffer until then. Keep it, and clear the fault in the rollbacks as well.")
     left = still_active(lab)
     assert not left, f"after the experiment, this was still active: {', '.join(left)}"
     response = lab.get(ORDER, timeout=BUDGET)
@@ -63,9 +66,17 @@ def test_orders_is_fixed(lab):
         response = lab.get(ORDER)
     assert response.status == 200, f"payments was slow, and orders returned {response.status}, expected 200"
     assert response.elapsed <= BUDGET, f"payments was slow, and orders took {response.elapsed:.1f} s to respond, expected at most {BUDGET:.0f} s"
+    with lab.fault("latency", latency=300, from_="orders", to="payments"):
+        response = lab.get(ORDER)
+    lab.hint("The `timeout` of HTTPX2 begins again for each step, such as connecting and reading. Put `asyncio.timeout(0.8)` around the whole call.")
+    assert response.elapsed <= BUDGET, f"payments was 0.3 s slower each way, and orders took {response.elapsed:.1f} s to respond, expected at most {BUDGET:.0f} s"
     healthy = lab.get(ORDER)
     lab.hint("When payments responds in time, orders shows the payment, as it did before.")
     assert healthy.status == 200 and healthy.json() == FULL, f"payments was healthy again, and GET /orders/o-1 returned {healthy.text or healthy.error}, expected {FULL}"
+    with lab.fault("http_delay", fixedDelay=500, to="payments"):
+        response = lab.get(ORDER)
+    lab.hint("Orders gives up too early, so customers miss a payment that would have come in time. Give payments 0.8 s.")
+    assert response.status == 200 and response.json() == FULL, f"payments took 0.5 s, and GET /orders/o-1 returned {response.text or response.error}, expected {FULL}"
     with lab.fault("http_abort", httpStatus=503, percentage=100, path="/payments", to="payments"):
         response = lab.get(ORDER)
     lab.hint("Payments can also respond with an error. Keep `raise_for_status`: it makes an error response an exception, like a timeout.")

@@ -1,0 +1,3 @@
+# Has no rollback, so payments stays slow for a while after the experiment.
+fails: [test_cleans_up]
+hint: ends the fault only later
