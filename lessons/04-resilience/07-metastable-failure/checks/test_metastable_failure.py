@@ -19,6 +19,11 @@ RETRY = (
     "One failure in ten calls is no outage, and a second attempt would have worked. Keep the retries, and only limit their share: each call earns a "
     "tenth of a retry."
 )
+LONGER = (
+    "Orders gets past a short outage, but a longer one still starts the loop. A longer timeout only moves the point at which it begins. "
+    "Limit the retries of all calls together."
+)
+DEBT = "The outage is over, and orders still makes no retries. Does your budget go below zero? Take from it only when you really make a retry."
 
 DAYS = (
     "Something keeps orders from recovering on days like the one shown. Look at what it sends to payments after the last fault: too much, or nothing at "
@@ -49,10 +54,14 @@ def test_recovers(lab):
 
 @pytest.mark.points(3)
 def test_another_trigger(lab):
-    """Ten seconds after a crowd has come, everything works again"""
+    """After a crowd or a longer outage, everything works again"""
     since = lab.now
     lab.burst(ORDER, times=30, timeout=0.01)
     expect_recovered(lab, lab.load(ORDER, every=EVERY, for_=14), since + 10, "thirty customers had come at once, 10 s before")
+    since = lab.now
+    lab.arm("hang", to="payments", duration=8000)
+    when = "payments had hung for 8 s, and was healthy again for 12 s"
+    expect_recovered(lab, lab.load(ORDER, every=EVERY, for_=24), since + 20, when, too_many=LONGER)
 
 
 @pytest.mark.points(2)
@@ -65,6 +74,16 @@ def test_single_failures(lab):
         response = lab.get(ORDER)
         assert served(response), (
             f"payments failed one request after ten good ones, in round {number} of 8. GET /orders/o-1 then got {described(response)}, expected the order, after a second attempt"
+        )
+    lab.arm("hang", to="payments", duration=3000)
+    # Whether it recovers at all is the matter of another check.
+    if all(map(served, lab.load(ORDER, every=EVERY, for_=13)[-16:])):
+        lab.arm("http_abort", httpStatus=503, percentage=100, to="payments", path="/payments", duration=20)
+        response = lab.get(ORDER)
+        lab.hint(DEBT)
+        assert served(response), (
+            f"the shop had recovered from an outage, and payments failed one request after sixteen good ones. GET /orders/o-1 then got {described(response)}, "
+            "expected the order, after a second attempt"
         )
 
 
