@@ -77,6 +77,10 @@ def test_not_enough_in_stock(lab):
     place(lab, {"item": "teapot", "quantity": 1}, status=409, when="all five teapots had been sold")
     lab.hint("A large order is not bad data. Set no upper limit in the model: only the stock says how many are too many.")
     place(lab, {"item": "cup", "quantity": 1000}, status=409, when="40 cups were in stock")
+    place(lab, {"item": "kettle", "quantity": 3}, status=201, when="ten kettles were in stock")
+    refused = place(lab, {"item": "kettle", "quantity": 8}, status=409, when="seven kettles were left")
+    hint = "The number in the message changes with each item and each order. Take it from `STOCK[new.item]`."
+    says(lab, refused, "7", what="say that 7 kettles are left", hint=hint)
 
 
 @pytest.mark.points(4)
