@@ -9,6 +9,7 @@ import pytest
 
 ORDERS = "http://orders:8001/orders"
 KEY = "dev-key-0a1b2c3d4e5f60718293a4b5c6d7"
+OTHER_KEY = "guessed-by-somebody-0a1b2c3d4e5f6071"
 LATER, EARLIER = 2_208_988_800, 1_764_547_200  # 2040, and a month before this lab's first day
 
 
@@ -39,6 +40,9 @@ def test_other_orders(lab):
         assert response.status in (403, 404), f"o-1 is Mia's, and {method} /orders/o-1 with Ben's token got {described(response)}, expected 404"
     lab.hint("The order is gone, although the response was an error. Look whose it is before you change anything.")
     expect(lab, "GET", "/o-1", "mia", 200, "Ben could not cancel it")
+    lab.hint("Everybody can write the header X-Customer. Take the name only from the token.")
+    lie = lab.get(f"{ORDERS}/o-1", headers={"Authorization": f"Bearer {signed('ben')}", "X-Customer": "mia"})
+    assert lie.status in (403, 404), f"o-1 is Mia's, and Ben asked for it with his token and `X-Customer: mia`, and got {described(lie)}, expected 404"
     lab.hint("Compare the two names with `!=`. With `in`, a part of the name is enough.")
     similar = ask(lab, "GET", "/o-1", signed("mi"))
     assert similar.status in (403, 404), f"o-1 is Mia's, and a customer called mi asked for it and got {described(similar)}, expected 404"
@@ -70,7 +74,7 @@ def test_wrong_tokens(lab):
     head, _, signature = signed("ben").split(".")
     wrong = {
         "Ben's token, in which somebody has changed the name to mia,": f"{head}.{signed('mia').split('.')[1]}.{signature}",
-        "a token that somebody has signed with a key of their own": signed("mia", key="guessed-by-somebody-0a1b2c3d4e5f6071"),
+        "a token that somebody has signed with a key of their own": signed("mia", key=OTHER_KEY),
         "a token without a signature": signed("mia", algorithm="none"),
         "a token that has expired": signed("mia", expires=EARLIER),
         "something that is no token": "mia",
@@ -82,6 +86,14 @@ def test_wrong_tokens(lab):
         elif what.endswith("expired"):
             lab.hint("`jwt.decode` refuses expired tokens, unless an option tells it not to.")
         assert response.status == 401, f"GET /orders/o-1 with {what} got {described(response)}, expected 401"
+    lab.hint("`GET /orders` must check the token before it believes the role. Let the dependency for the staff get the token from `read_token`, too.")
+    wrong = {
+        "a staff token that somebody has signed with a key of their own": signed("sam", role="staff", key=OTHER_KEY),
+        "a staff token that has expired": signed("sam", role="staff", expires=EARLIER),
+    }
+    for what, token in wrong.items():
+        response = ask(lab, "GET", "", token)
+        assert response.status == 401, f"GET /orders with {what} got {described(response)}, expected 401"
 
 
 @pytest.mark.points(4)
