@@ -23,6 +23,10 @@ def test_old_app(lab):
     lab.hint("Both versions share the stored order, so do not change it. Calculate the euros only for the response.")
     again = lab.get(f"{OLD}/screens/{order}")
     assert again.text == screen.text, f"somebody opened {order} a second time, and the old app shows {described(again)}, expected {expected!r}"
+    before = lab.get(f"{NEW}/screens/o-1")
+    lab.get(f"{OLD}/screens/o-1")
+    after = lab.get(f"{NEW}/screens/o-1")
+    assert after.text == before.text, f"somebody opened o-1 in the old app, and now the new app shows {described(after)}, expected {described(before)}"
 
     lab.hint("Other teams may use the old version, too. So `POST /orders` keeps its `status_code=201`, and returns the order in the old form.")
     placed = lab.post(f"{ORDERS}/orders", json={"item": "cup"})
@@ -32,6 +36,10 @@ def test_old_app(lab):
     lab.hint("Use `find_order` in the old version, too. It returns a 404 if there is no such order.")
     unknown = lab.get(f"{ORDERS}/orders/o-999")
     assert unknown.status == 404, f"there is no order o-999, and GET /orders/o-999 got {described(unknown)}, expected 404"
+
+    lab.hint("Call `add_order` first in the old version, too. It returns a 422 if the shop does not sell the item.")
+    refused = lab.post(f"{ORDERS}/orders", json={"item": "elephant"})
+    assert refused.status == 422, f"the shop does not sell elephants, and POST /orders for one got {described(refused)}, expected 422"
 
 
 @pytest.mark.points(3)
