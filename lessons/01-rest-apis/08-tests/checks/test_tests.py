@@ -1,4 +1,4 @@
-"""Runs the learner's tests on two correct orders services, and on eight with a bug each."""
+"""Runs the learner's tests on two correct orders services, and on nine with a bug each."""
 
 import pytest
 
@@ -40,8 +40,10 @@ def test_notices_lost_orders(lab):
 @pytest.mark.points(2)
 @pytest.mark.hint("Ask for an ID that no order has.")
 def test_notices_a_missing_404(lab):
-    """Your tests notice when an order that does not exist gets 200"""
+    """Your tests notice when an order that does not exist gets no 404"""
     lab.run_tests(TESTS, on="returns-200-for-everything").must_fail(correct=CORRECT)
+    lab.hint("This service returns an error for an unknown order, but it is a 400. Callers rely on 404, so check for exactly this status.")
+    lab.run_tests(TESTS, on="unknown-gets-400").must_fail(correct=CORRECT)
 
 
 @pytest.mark.points(2)
@@ -63,5 +65,5 @@ def test_notices_an_endless_stock(lab):
 def test_notices_refusals_with_effects(lab):
     """Your tests notice when a refused order empties the shelf, or gets the wrong status"""
     lab.run_tests(TESTS, on="takes-what-it-refuses").must_fail(correct=CORRECT)
-    lab.hint("This service refuses the order, but with 400. Callers rely on 409, so check for exactly this status.")
+    lab.hint("This service refuses an order for 6 teapots, but with 400. Callers rely on 409, so check for exactly this status.")
     lab.run_tests(TESTS, on="refuses-with-400").must_fail(correct=CORRECT)

@@ -34,7 +34,8 @@ def create_app() -> FastAPI:
     async def place_order(new: NewOrder) -> dict:
         left = stock.get(new.item, 0)
         if new.quantity > left:
-            raise HTTPException(400, f"{new.item}: only {left} left")
+            status = 400 if left else 409
+            raise HTTPException(status, f"{new.item}: only {left} left")
         stock[new.item] -= new.quantity
         order = {
             "id": f"o-{next(numbers)}",

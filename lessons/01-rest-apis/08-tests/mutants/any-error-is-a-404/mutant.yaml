@@ -1,0 +1,3 @@
+# Takes any error for the promised 404.
+fails: [test_notices_a_missing_404]
+hint: Callers rely on 404
