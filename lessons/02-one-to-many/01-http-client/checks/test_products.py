@@ -31,9 +31,13 @@ def test_connections(lab):
         expect_available(lab, "teapot", True, "")
     made = len(connections(lab))
     assert made <= 2, f"20 customers came one after the other, and orders opened {made} connections to stock, expected 1"
-    responses = lab.burst(f"{PRODUCTS}/cup", times=5)
+    with lab.fault("latency", latency=100, from_="orders", to="stock"):
+        responses = lab.burst(f"{PRODUCTS}/cup", times=5)
     failed = [response for response in responses if not response.ok]
     assert not failed, f"5 customers came at once, and one of them got {described(failed[0])}, expected 200"
+    lab.hint("The customers had to wait for each other. Use an `httpx2.AsyncClient`, and `await` its response. Then orders can serve others while it waits.")
+    slowest = max(response.elapsed for response in responses)
+    assert slowest <= 0.7, f"stock was far away, 5 customers came at once, and the last one waited {slowest:.1f} s, expected about 0.4 s"
 
 
 @pytest.mark.points(3)
@@ -65,8 +69,11 @@ def test_no_stock(lab):
     lab.wait_ready("stock")
     expect_available(lab, "teapot", True, "stock has started again, and ")
     with lab.fault("reset_peer", timeout=0, from_="orders", to="stock"):
-        lab.hint("A connection can also break after it was made. `httpx2.ConnectError` is only one of the errors: catch `httpx2.HTTPError`, which covers all of them.")
-        expect_unavailable(lab, "the connections to stock broke")
+        hint = "A connection can also break after it was made. `httpx2.ConnectError` is only one of the errors: catch `httpx2.HTTPError`, which covers all of them."
+        expect_unavailable(lab, "the connections to stock broke", hint)
+    with lab.fault("hang", to="stock"):
+        hint = "Stock can also stay silent. The client then raises a timeout after 5 s. Keep this limit, and catch `httpx2.HTTPError`, which covers timeouts, too."
+        expect_unavailable(lab, "stock did not respond", hint)
 
 
 def expect_available(lab, item, available, when):
@@ -78,9 +85,11 @@ def expect_available(lab, item, available, when):
     assert good, f"{when}GET /products/{item} got {described(response)}, expected {expected}"
 
 
-def expect_unavailable(lab, when):
+def expect_unavailable(lab, when, hint=None):
     response = lab.get(f"{PRODUCTS}/teapot")
-    if response.ok:
+    if hint:
+        lab.hint(hint)
+    elif response.ok:
         lab.hint("Nobody knows how many teapots are left. Do not guess: a customer who reads \"sold out\" buys somewhere else.")
     elif response.status == 404:
         lab.hint("404 means that the shop does not sell this item. It does, but nobody knows how many are left.")
