@@ -40,6 +40,7 @@ def test_no_reviews(lab):
         ("had errors", "http_abort", {"httpStatus": 500}),
         ("did not respond", "down", {}),
         ("broke the connection", "reset_peer", {"timeout": 0}),
+        ("did not respond in time", "timeout", {"timeout": 0}),
     ):
         with lab.fault(fault, **parameters, from_="orders", to="reviews"):
             response = lab.get(PAGE)
@@ -59,13 +60,17 @@ def test_no_price(lab):
         if response.status == 500:
             lab.hint("The group raises an `ExceptionGroup`, because several tasks may fail. `except*`, with a star, looks into it.")
         assert response.status in (502, 503, 504), f"{department} did not respond, and GET /products/teapot got {described(response)}, expected 503"
+    with lab.fault("timeout", timeout=0, from_="orders", to="prices"):
+        response = lab.get(PAGE)
+    lab.hint("A call can fail in many ways, and a timeout is one of them. Keep the timeout of the client, and catch `httpx2.HTTPError`, which covers them all.")
+    assert response.status in (502, 503, 504), f"prices did not respond in time, and GET /products/teapot got {described(response)}, expected 503"
 
 
 @pytest.mark.points(4)
 @pytest.mark.hint("Without a price, there is no page: first return a 503 if prices fails.")
 def test_nothing_goes_on(lab):
     """If one department fails, orders stops asking the others"""
-    for broken, slow in (("prices", "stock"), ("stock", "prices")):
+    for broken, slow in (("prices", "stock"), ("stock", "prices"), ("prices", "reviews")):
         start = lab.now
         with lab.fault("latency", latency=2000, from_="orders", to=slow), lab.fault("http_abort", httpStatus=500, from_="orders", to=broken):
             response = lab.get(PAGE)
@@ -77,6 +82,8 @@ def test_nothing_goes_on(lab):
             "`asyncio.gather` raises the first exception, but lets the other calls run to their end. "
             "A `TaskGroup` cancels them, and waits until they have stopped."
         )
+        if slow == "reviews":
+            lab.hint("Without a page, nobody needs the reviews. A group only cancels its own tasks, so create this one with `group.create_task`, too.")
         asked = {event.exchange for event in lab.events("http.request", from_="orders", to=slow, since=start)}
         answered = {event.exchange for event in lab.events("http.response")} & asked
         assert not answered, f"{broken} had errors, and the customer had long got a 503. But orders went on waiting for {slow}"

@@ -1,0 +1,55 @@
+"""The orders service. It makes the page of a product."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+import httpx2
+from fastapi import FastAPI, HTTPException
+
+client = httpx2.AsyncClient()
+
+
+@asynccontextmanager
+async def lifespan(_app: FastAPI) -> AsyncIterator[None]:
+    async with client:
+        yield
+
+
+app = FastAPI(title="orders", lifespan=lifespan)
+
+
+async def ask(department: str, item: str) -> dict:
+    """Return what a department knows about an item."""
+    response = await client.get(f"http://{department}:8002/items/{item}")
+    return response.raise_for_status().json()
+
+
+async def ask_for_reviews(item: str) -> dict:
+    """Return the reviews, or none if they cannot be had."""
+    try:
+        return await ask("reviews", item)
+    except httpx2.HTTPError:
+        return {"reviews": []}
+
+
+@app.get("/health")
+async def health() -> dict:
+    return {"status": "ok"}
+
+
+@app.get("/products/{item}")
+async def show_product(item: str) -> dict:
+    try:
+        async with asyncio.TaskGroup() as group:
+            price = group.create_task(ask("prices", item))
+            stock = group.create_task(ask("stock", item))
+            reviews = group.create_task(ask_for_reviews(item))
+    except* (httpx2.NetworkError, httpx2.HTTPStatusError):
+        raise HTTPException(503, "we cannot show this right now") from None
+    return {
+        "item": item,
+        **price.result(),
+        **stock.result(),
+        **reviews.result(),
+    }
