@@ -22,6 +22,12 @@ def test_both_copies(lab):
     failed = next((response for response in together if not response.ok), None)
     lab.hint("Requests that come together run in threads, and a session can only serve one at a time. Open one for each request: `with Session(...) as session:`.")
     assert failed is None, f"six customers changed an order at the same time, and one of them got {described(failed)}, expected the order"
+    missing = lab.get(f"{ORDERS}/b-9")
+    lab.hint("`session.get` returns `None` if there is no such row. Return a 404 then, as before.")
+    assert missing.status == 404, f"there is no order b-9, and GET /orders/b-9 got {described(missing)}, expected 404"
+    placed = lab.put(f"{ORDERS}/b-1", json={"item": "teapot"})
+    lab.hint("After `commit`, SQLModel forgets what it knew about the row. Return a `dict` that you have made from the request, or use `expire_on_commit=False`.")
+    assert placed.ok and "teapot" in placed.text, f"PUT /orders/b-1 with a teapot got {described(placed)}, expected the order"
 
 
 @pytest.mark.points(2)
@@ -66,6 +72,13 @@ def test_sold_out(lab):
         unknown = lab.put(f"{ORDERS}/b-5", json={"item": "teapot"})
     lab.hint("An error of the stock service does not say what is left. Only a 404 means that there is no such item: return a 503 for a 5xx.")
     assert unknown.status in (502, 503, 504), f"the stock service returned 500, and PUT /orders/b-5 got {described(unknown)}, expected 503"
+    with lab.fault("timeout", timeout=0, from_="orders", to="stock"):
+        unknown = lab.put(f"{ORDERS}/b-5", json={"item": "teapot"})
+    lab.hint("A call can fail in many ways, and a timeout is one of them. Keep the timeout of the client, and catch `httpx2.HTTPError`, which covers them all.")
+    assert unknown.status in (502, 503, 504), f"the stock service did not respond in time, and PUT /orders/b-5 got {described(unknown)}, expected 503"
+    stored = lab.get(f"{ORDERS}/b-5")
+    lab.hint("An exception does not undo a `commit`. Ask the stock service first, and store the order only if there is some left.")
+    assert not stored.ok, f"each PUT /orders/b-5 was refused, and GET /orders/b-5 got {described(stored)}, expected 404"
 
 
 def expect(lab, order, item, when=None):

@@ -21,6 +21,7 @@ services:
       ORDERS_DB: postgresql+psycopg://postgres:secret@db/orders
       STOCK_DB: postgresql+psycopg://postgres:secret@db/stock
       STOCK_URL: http://stock:8002
+    expose: ["8001"]
     depends_on:
       db:
         condition: service_healthy
