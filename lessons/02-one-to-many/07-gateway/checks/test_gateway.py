@@ -1,5 +1,7 @@
 """What the shop's app gets from the gateway. Each check starts with o-1 and o-3 of Mia's, and o-2 of Ben's."""
 
+from urllib.parse import parse_qs, urlsplit
+
 import pytest
 
 GATEWAY = "http://gateway:8000"
@@ -34,6 +36,17 @@ def test_requests(lab):
     order = placed.json()
     assert order.get("item") == "kettle", f"Mia ordered a kettle, and got {described(placed)}, expected her new order"
     expect(lab, "DELETE", f"/orders/{order['id']}", "mia", 204)
+    # orders has no PUT, so its response tells nothing. What counts is what has arrived there.
+    path = "/orders/o-1?wrap=paper&wrap=ribbon"
+    changed = ask(lab, "PUT", path, "mia", KETTLE)
+    arrived = [event for event in lab.events("http.request", from_="gateway", to="orders") if event.method == "PUT"]
+    lab.hint('Whether a service takes a PUT is for the service to say. Pass on all four methods: `methods=["GET", "POST", "PUT", "DELETE"]`.')
+    assert arrived, f"Mia sent PUT {path}, and got {described(changed)}. No PUT reached orders, expected that the gateway passes it on"
+    lab.hint("Not only a POST has a body. Pass on `await request.body()` with every method.")
+    assert "kettle" in arrived[0].body.text, f"Mia sent PUT {path} with a kettle, and it reached orders without the kettle, expected the same body"
+    lab.hint("A name can come twice after the question mark, and a `dict` keeps only one of its values. Pass on `request.url.query` as it is.")
+    whole = parse_qs(urlsplit(arrived[0].path).query) == {"wrap": ["paper", "ribbon"]}
+    assert whole, f"Mia sent PUT {path}, and orders got PUT {arrived[0].path}, expected the same"
 
 
 @pytest.mark.points(4)
@@ -84,6 +97,10 @@ def test_who_is_asking(lab):
             elif liar.status == 404:
                 lab.hint("There was no token, and the service got a name all the same. Leave X-Customer out then: an empty name is a name, too.")
             assert liar.status == 401, f"somebody without a token sent GET {path} with the header {name}: mia, and got {described(liar)}, expected 401"
+        forged = lab.get(GATEWAY + path, headers={"X-Customer": "mia", "Authorization": "Bearer made-up"})
+        if forged.ok:
+            lab.hint("A token can be there, and be wrong. Then the gateway writes no name, and the one from outside stays. Remove it in any case.")
+        assert forged.status == 401, f"somebody sent GET {path} with a made-up token and the header X-Customer: mia, and got {described(forged)}, expected 401"
         ben = lab.get(GATEWAY + path, headers={"X-Customer": "mia", **token("ben")})
         if ben.ok:
             lab.hint("Ben's token is right, but the name from outside has won. Remove that before you write the one from the token.")
@@ -116,6 +133,10 @@ def test_no_response(lab):
         elif late.status in (502, 503):
             lab.hint("`httpx2.TimeoutException` is a `httpx2.HTTPError`, too. Python takes the first `except` that fits, so write this one first.")
         assert late.status == 504, f"payments did not respond in time, and GET /payments/o-1 got {described(late)}, expected 504"
+    with lab.fault("reset_peer", timeout=0, from_="gateway", to="payments"):
+        broken = ask(lab, "GET", "/payments/o-1", "mia")
+    lab.hint("A connection can also break after it was made. Catch `httpx2.HTTPError`, which covers all the ways in which a call can fail.")
+    assert broken.status in (502, 503), f"payments broke the connection, and GET /payments/o-1 got {described(broken)}, expected 502"
     lab.hint("Payments has recovered. Keep using one client, and do not close it after an error.")
     expect(lab, "GET", "/payments/o-1", "mia", 200)
 
