@@ -6,7 +6,10 @@ CONTRACT = "stock/test_for_orders.py"
 
 # Each version also has the changes of those before it, so the first one that is refused tells what was too strict.
 HARMLESS = {
-    "other-numbers": "How many teapots there are changes all the time. Check that `pieces` is a number, not which one. To ask for too many, ask for a million.",
+    "other-numbers": (
+        "How many teapots there are changes all the time. Check that `pieces` is a number, not which one. To ask for too many, ask for a million. "
+        "Do not check that a reservation lowers the number: how stock counts is the other team's work."
+    ),
     "new-fields": "A new field does not disturb orders, and neither does another order of the fields. Do not compare the whole response: check only the fields that orders reads.",
     "no-shelf": "orders never reads `shelf` or `item`, so the stock team may remove them. Check only the fields that orders reads.",
     "other-ids-and-messages": "orders passes on the ID as it is, and never reads the text of an error. Check that there is an ID, and check the status of an error.",

@@ -9,6 +9,8 @@ app = FastAPI(title="stock")
 
 PIECES = {"teapot": 71, "cup": 31}
 SHELVES = {"teapot": "B4", "cup": "A1"}
+# Reserved pieces stay in PIECES until they are sent.
+RESERVED = {"teapot": 0, "cup": 0}
 NUMBERS = count(1)
 
 
@@ -31,9 +33,9 @@ async def show_item(item: str) -> dict:
 
 @app.post("/reservations", status_code=201)
 async def reserve(new: NewReservation) -> dict:
-    if new.pieces > PIECES.get(new.item, 0):
+    if new.pieces > PIECES.get(new.item, 0) - RESERVED.get(new.item, 0):
         raise HTTPException(409, f"there are not enough: {new.item}")
-    PIECES[new.item] -= new.pieces
+    RESERVED[new.item] += new.pieces
     return {
         "shelf": SHELVES[new.item],
         "until": "2027-01-05",

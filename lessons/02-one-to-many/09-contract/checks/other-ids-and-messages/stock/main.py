@@ -8,6 +8,8 @@ from pydantic import BaseModel, PositiveInt
 app = FastAPI(title="stock")
 
 PIECES = {"teapot": 71, "cup": 31}
+# Reserved pieces stay in PIECES until they are sent.
+RESERVED = {"teapot": 0, "cup": 0}
 NUMBERS = count(1)
 
 
@@ -28,9 +30,9 @@ async def show_item(item: str) -> dict:
 
 @app.post("/reservations", status_code=201)
 async def reserve(new: NewReservation) -> dict:
-    if new.pieces > PIECES.get(new.item, 0):
+    if new.pieces > PIECES.get(new.item, 0) - RESERVED.get(new.item, 0):
         raise HTTPException(409, {"left": PIECES.get(new.item, 0)})
-    PIECES[new.item] -= new.pieces
+    RESERVED[new.item] += new.pieces
     return {
         "until": "2027-01-05",
         "id": f"week-1/{next(NUMBERS):06}",
