@@ -26,7 +26,7 @@ const app = createStores({ cards: [], loadLesson: async () => lesson }, {
   readLab: () => ({ lab: map?.lab ?? lab, problems: [] }),
   loadWorld: async () => undefined, projectOf: async (_lesson, files) => files,
   links: () => import('../../../src/app/runLinks.ts'),
-  drafts: { load: async () => null, save: async () => 'saved' },
+  drafts: { load: async () => null, save: async () => 'saved', remove: async () => {} },
   journal: { write() {}, read: () => null, clear() {} },
   folders: { served: null, pick: null, last: async () => null, firstFiles: async () => ({}) },
   folderJournal: { write() {}, read: () => null, clear() {} },
