@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { chromium, type Browser, type Page } from 'playwright-core'
-import type { SittingRecord } from '../../src/contract/sitting.ts'
+import { NO_REPORT, type SittingRecord } from '../../src/contract/sitting.ts'
 import { loadLesson } from '../../src/lesson/load.ts'
 import { MINUTE, planOf, type SittingLesson } from '../../src/sitting/plan.ts'
 import { deploying } from '../../src/sitting/play.ts'
@@ -69,7 +69,7 @@ async function idleDrill(page: Page, browser: Browser, url: string): Promise<Rec
 async function lateExam(page: Page, browser: Browser, url: string): Promise<Record<string, number | string>> {
   const plan = planOf((await loadLesson(path.join(ROOT, 'lessons', EXAM))).lesson as SittingLesson, { seed: 1 })
   const record: SittingRecord = {
-    format: 'faultline-sitting', version: 1, lesson: EXAM, edition: editionOf(plan), seed: 1, handedIn: null, hash: '', report: { service: '', felt: '', cause: '', repair: '', prevention: '' },
+    format: 'faultline-sitting', version: 1, lesson: EXAM, edition: editionOf(plan), seed: 1, handedIn: null, hash: '', report: NO_REPORT,
     commands: deploying(plan, plan.tasks.map(({ mailed, solution }) => ({ t: mailed + 8 * MINUTE, hunks: solution }))),
   }
   const clock: Clock = { now: plan.limit - 2 * MINUTE, seen: Date.now(), paused: 0, delivered: 0, draft: 'bench' }
@@ -81,9 +81,9 @@ async function lateExam(page: Page, browser: Browser, url: string): Promise<Reco
   await page.goto(`${url}#/sitting/${EXAM}`)
   await running(page)
   const resumed = now() - begun
-  const mb = (await renderers(browser)).slice(0, 2).reduce((sum, one) => sum + one.mb, 0)
+  const [sandbox, own] = await renderers(browser)
   await page.getByRole('button', { name: 'Hand in…' }).click()
   await page.getByRole('button', { name: 'Hand in', exact: true }).click()
   const result = await page.getByText(/^\d+ of \d+ points;/).innerText()
-  return { exam_resume_s: rounded(resumed / 1000), exam_tab_mb: rounded(mb), exam_points: result.split(' points')[0]! }
+  return { exam_resume_s: rounded(resumed / 1000), exam_lab_s: rounded(sandbox!.seconds), exam_page_s: rounded(own!.seconds), exam_sandbox_mb: sandbox!.mb, exam_page_mb: own!.mb, exam_points: result.split(' points')[0]! }
 }
