@@ -36,6 +36,7 @@ def test_at_once(lab):
 def test_bad_address(lab):
     """One bad address does not stop the mails of the others"""
     expect_placed(place(lab, "c-1"))
+    before = printed(lab)
     lab.post(ORDERS, json={"item": "cup", "mail": "nowhere"})
     lab.sleep(2)
     expect_placed(place(lab, "c-2"))
@@ -43,6 +44,8 @@ def test_bad_address(lab):
     if refused_mails(lab) > 1:
         lab.hint(AGAIN)
     assert mails(lab) == ["c-1", "c-2"], f"c-1 ordered, then somebody with a bad address, then c-2; these had a mail: {listed(mails(lab))}, expected c-1, c-2"
+    lab.hint("The customer has had a 201, so only the logs can tell that a mail is missing. Print the exception that you catch.")
+    assert printed(lab) > before, "the mail to a bad address failed, and orders printed nothing about it, expected the error in its logs"
 
 
 @pytest.mark.points(3)
@@ -65,10 +68,13 @@ def test_limit(lab):
     """There are never more than 20 customers who wait for a mail"""
     rush(lab)
     # A mail in the hands of each worker, and some for workers that take several at once.
+    asked = [event.t for event in lab.events("http.request", from_="orders", to="post")]
+    workers = sum(time < asked[0] + 0.2 for time in asked)
+    allowed = 25 if workers <= 5 else 30
     waits = list(waiting(lab))
     # test_too_many looks for those who never get one.
     most = max(waits) - waits[-1]
-    assert most <= 30, f"sixty customers ordered at the same moment, and {most} had a 201 but no mail yet, expected about 20 at most"
+    assert most <= allowed, f"sixty customers ordered at the same moment, and {most} had a 201 but no mail yet, expected about 20 at most"
 
 
 @pytest.mark.points(4)
@@ -97,14 +103,14 @@ def test_too_many(lab):
 @pytest.mark.hint(JOIN)
 def test_stop(lab):
     """When orders is stopped, it first sends the mails that are waiting"""
-    for number in range(10):
+    for number in range(20):
         expect_placed(place(lab, f"c-{number}"))
     start = lab.now
     lab.stop("orders")
     sent, took = len(mails(lab)), lab.now - start
-    if sent == 10:
+    if sent == 20:
         lab.hint(DONE)
-    assert sent == 10 and took < 9, f"ten customers had ordered, and orders was stopped. It took {took:.0f} s, and sent {sent} mails, expected 10 mails in about 3 s"
+    assert sent == 20 and took < 9, f"twenty customers had ordered, and orders was stopped. It took {took:.0f} s, and sent {sent} mails, expected 20 mails in about 6 s"
 
 
 @pytest.mark.points(2)
@@ -136,6 +142,11 @@ def waiting(lab):
         accepted += event.to == "orders" and event.status == 201
         sent += event.to == "post" and event.status == 201
         yield accepted - sent
+
+
+def printed(lab):
+    """How many lines orders has printed, apart from the server's line for each request."""
+    return sum(' HTTP/1.1" ' not in line for line in lab.logs("orders").splitlines() if line)
 
 
 def refused_mails(lab):
