@@ -193,6 +193,15 @@ describe('faultline exec', () => {
     const conftest = inFolder({ 'conftest.py': 'import pytest\n@pytest.fixture\ndef lab(): return 1\n', 'test_own.py': 'def test_own(lab): assert lab == 1\n' })
     expect(await faultline(conftest, 'exec', '.', '--', 'pytest', '-q')).toMatchObject({ code: 0 })
   })
+
+  it('finds the plugins of pytest in all archives, also by their names', async () => {
+    const dir = inFolder({ 'test_own.py': 'import pytest\n@pytest.mark.asyncio\nasync def test_own(anyio_backend_name): pass\n' })
+    const own = await faultline(dir, 'exec', '.', '--', 'pytest', '-q', '--fixtures')
+    expect(own.stdout).toMatch(/^unused_tcp_port\b/m)
+    expect(own.stdout).toMatch(/^anyio_backend_name\b/m)
+    const byName = 'import pluggy; print([pluggy.PluginManager("pytest").load_setuptools_entrypoints("pytest11", name) for name in ("anyio", "none")])'
+    expect(await faultline(dir, 'exec', '.', '--', 'python', '-c', `import pytest; ${byName}`)).toMatchObject({ stdout: '[1, 0]\n' })
+  })
 })
 
 describe('the checks of a lesson', () => {

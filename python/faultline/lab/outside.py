@@ -4,15 +4,13 @@ PYTEST_DONT_REWRITE: this file has no assertions. PYTEST_PLUGINS names this file
 because it warns about each plugin whose package the snapshot has already imported.
 """
 
-from importlib.metadata import entry_points
-
 import pytest
 
-from ..packages import rare
+from ..packages import installed, rare
 from . import checks
 
 rare.add_for_tests()
-pytest_plugins = [entry.value for entry in entry_points(group='pytest11')]
+pytest_plugins = [entry.value for entry in installed.entry_points('pytest11')]
 
 CHECKS = 'checks'
 WAY_OUT = ('it only runs in a lab: use `faultline test DIR` for a project, or `faultline check LESSON` for a lesson. '

@@ -11,6 +11,7 @@ from importlib.machinery import PathFinder
 
 _MACHINE = '/usr/lib/sandbox/'
 _ARCHIVE = f'{_MACHINE}site.zip'
+_WITHOUT_PACKAGES = (f'{_MACHINE}faultline.zip', f'/lib/python{sys.version_info.major}{sys.version_info.minor}.zip')
 # Normalised names of packages, and their folders NAME-VERSION.dist-info.
 _folders: dict[str, str] = {}
 
@@ -47,6 +48,18 @@ class InstalledFinder:
         ahead = [entry for entry in itertools.takewhile(_ARCHIVE.__ne__, context.path) if not entry.startswith(_MACHINE)]
         own = metadata.MetadataPathFinder.find_distributions(metadata.DistributionFinder.Context(name=context.name, path=ahead))
         return itertools.chain(own, [Installed(folder)])
+
+
+def entry_points(group: str) -> list[metadata.EntryPoint]:
+    """Like metadata.entry_points(group=group), whose search of the archives takes longer than a learner's tests."""
+    packages: dict[str, metadata.Distribution] = {}
+    for place in sys.path:
+        if place == _ARCHIVE:
+            packages |= {name: Installed(folder) for name, folder in _folders.items() if name not in packages}
+        elif place not in _WITHOUT_PACKAGES:
+            for one in metadata.distributions(path=[place]):
+                packages.setdefault(one._normalized_name, one)
+    return [entry for one in packages.values() for entry in one.entry_points.select(group=group)]
 
 
 def install() -> None:
