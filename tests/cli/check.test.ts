@@ -96,7 +96,7 @@ describe('faultline check', () => {
     expect(good!.ok).toBe(true)
   })
 
-  it('reports lessons in their order, although the next one begins while a sandbox is free', async () => {
+  it('reports lessons in their order, although they are checked side by side', async () => {
     const slow = lesson({ 'mutants/created/greeter/main.py': `for _ in range(3_000_000): pass\n${lesson()['mutants/created/greeter/main.py']}` })
     const { stdout } = await faultline(inCourse(slow, lesson(), lesson()), 'check', '--jobs', '2')
     const words = stdout.split('\n').flatMap((line) => /0\d-hello|(?<=\u2713 )(starter|solution|mutant)/.exec(line)?.[0] ?? [])

@@ -50,7 +50,8 @@ export async function checkLesson(
   const report: LessonReport = { id: lesson.id, title: lesson.title, broken: [], variants: [], ok: false, wants: [] }
   if (loaded.problems.length > 0) return { ...report, broken: loaded.problems.map((p) => problemText(p, dir)) }
   const running = isSitting(lesson) ? await checkSitting(dir, { ...loaded, lesson }, world, options, workers) : variantsOf(dir, loaded, options).map((variant, i) =>
-    workers.run((runtime) => checkVariant(dir, variant, lesson, world, { ...options, seeds: seedsFor(variant, i, lesson, options) }, runtime)).catch((error: unknown) => lostReport(variant, messageOf(error))))
+    workers.run((runtime) => checkVariant(dir, variant, lesson, world, { ...options, seeds: seedsFor(variant, i, lesson, options) }, runtime), dir)
+      .catch((error: unknown) => lostReport(variant, messageOf(error))))
   for (const promise of running) {
     const variant = await promise
     report.variants.push(variant)

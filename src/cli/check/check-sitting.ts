@@ -39,7 +39,7 @@ type Loaded = LoadedLesson & { lesson: SittingLesson }
  */
 export async function checkSitting(dir: string, loaded: Loaded, world: OutsideWorld | null, options: Choice, workers: Workers): Promise<Promise<VariantReport>[]> {
   const lab = await withPackagesSaid(dir, loaded.lesson.start, loaded.lab!)
-  return candidatesOf(loaded, options).map((candidate) => workers.run((runtime) => sit(candidate, { runtime, lab, world: world ?? undefined, newId: newRunId })))
+  return candidatesOf(loaded, options).map((candidate) => workers.run((runtime) => sit(candidate, { runtime, lab, world: world ?? undefined, newId: newRunId }), dir))
 }
 
 function candidatesOf({ lesson: given, wrongRepairs = [] }: Loaded, { mutant, seeds = given.seeds }: Choice): Candidate[] {

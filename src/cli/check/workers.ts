@@ -1,34 +1,51 @@
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 
-/** Sandboxes that share a list of tasks. Each runs one task at a time. The results come in the order of the tasks. */
+interface Waiting { lesson: string; begin(runtime: SandboxRuntime): void }
+
+/**
+ * Sandboxes that share a list of tasks. Each runs one task at a time. A sandbox has cached what the variants of its last lesson have in common,
+ * so two sandboxes share a lesson only if no other has work for them.
+ */
 export class Workers {
   readonly #runtimes: SandboxRuntime[]
   readonly #idle: SandboxRuntime[]
-  readonly #waiting: ((runtime: SandboxRuntime) => void)[] = []
-  #onIdle = (): void => {}
+  readonly #waiting: Waiting[] = []
+  /** The lessons of the busy sandboxes. */
+  readonly #lessons = new Map<SandboxRuntime, string>()
 
   constructor(count: number, make: () => SandboxRuntime) {
     this.#runtimes = Array.from({ length: count }, make)
     this.#idle = [...this.#runtimes]
   }
 
-  async run<T>(task: (runtime: SandboxRuntime) => Promise<T>): Promise<T> {
-    const runtime = this.#idle.pop() ?? await new Promise<SandboxRuntime>((resolve) => { this.#waiting.push(resolve) })
+  get count(): number { return this.#runtimes.length }
+
+  async run<T>(task: (runtime: SandboxRuntime) => Promise<T>, lesson = ''): Promise<T> {
+    const runtime = await new Promise<SandboxRuntime>((begin) => {
+      this.#waiting.push({ lesson, begin })
+      const idle = this.#idle.pop()
+      if (idle) this.#giveWork(idle)
+    })
     try {
       return await task(runtime)
     } finally {
-      const next = this.#waiting.shift()
-      if (next) next(runtime)
-      else {
-        this.#idle.push(runtime)
-        this.#onIdle()
-      }
+      this.#giveWork(runtime)
     }
   }
 
-  /** Resolves when a sandbox has finished a task and finds no other. Only the latest call is answered. */
-  outOfWork(): Promise<void> {
-    return new Promise((resolve) => { this.#onIdle = resolve })
+  #giveWork(runtime: SandboxRuntime): void {
+    const last = this.#lessons.get(runtime)
+    this.#lessons.delete(runtime)
+    const taken = new Set(this.#lessons.values())
+    const free = this.#waiting.filter(({ lesson }) => !taken.has(lesson))
+    const next = free.find(({ lesson }) => lesson === last) ?? free[0] ?? this.#waiting[0]
+    if (!next) {
+      this.#idle.push(runtime)
+      return
+    }
+    this.#waiting.splice(this.#waiting.indexOf(next), 1)
+    this.#lessons.set(runtime, next.lesson)
+    next.begin(runtime)
   }
 
   dispose(): void {

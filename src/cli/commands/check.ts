@@ -64,15 +64,19 @@ const isThere = (file: string): Promise<boolean> => stat(file).then(() => true, 
 /** Prints a part of a lesson's report, once the lessons before it have printed theirs. */
 type InTurn = (print: () => void) => void
 
-/** A lesson begins as soon as the one before it leaves a sandbox without work. */
+/** Each sandbox has a lesson of its own, and one more lesson waits for the first sandbox that is free. */
 async function checkAll(dirs: string[], options: CheckCommand, workers: Workers): Promise<LessonReport[]> {
   let reports = Promise.resolve<LessonReport[]>([])
+  const unfinished = new Set<Promise<unknown>>()
   for (const dir of dirs) {
     const before = reports
     let printed: Promise<unknown> = before.catch(() => {})
     const report = checkOne(dir, options, workers, (print) => { if (!options.json) printed = printed.then(print) })
     reports = Promise.all([before, report]).then(([earlier, one]) => printed.then(() => [...earlier, one]))
-    await Promise.race([reports, report, workers.outOfWork()])
+    const finished: Promise<unknown> = report.then(() => unfinished.delete(finished), () => {})
+    unfinished.add(finished)
+    // `reports` fails as soon as any lesson does.
+    if (unfinished.size > workers.count) await Promise.race([reports, ...unfinished])
   }
   return reports
 }
