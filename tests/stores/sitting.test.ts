@@ -181,6 +181,22 @@ it('[Z4] a new sitting that the browser refuses to store runs as itself, and lea
   expect([...browser.sittings]).toEqual([...stored])
 })
 
+it('[Z4] stores a refused sitting as soon as the browser has room again', async () => {
+  const { tab, browser } = candidate()
+  const full = vi.spyOn(browser.sittings, 'set').mockImplementation(() => undefined as never)
+  const first = await tab()
+  first.arrive()
+  first.pass(1)
+  expect(first.state().notice).toContain('does not store')
+  full.mockRestore()
+  first.pass(20)
+  expect(first.state().notice).toBe('')
+  first.kill()
+  const second = await tab()
+  expect(second.state().record).toEqual(first.state().record)
+  expect(second.arrive()).toBeGreaterThanOrEqual(21)
+})
+
 it('[Z6] tells a search for the point of no return that has failed from one that has found none', async () => {
   const { arrive, state, runtime } = await candidate().tab(true)
   arrive()

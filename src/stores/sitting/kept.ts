@@ -42,9 +42,10 @@ export class KeptSitting {
     return this.#refused.record === undefined
   }
 
-  /** The same. A clock is not stored beside an older record, which may be that of another sitting. */
+  /** The same. A refused record is written first, because the stored one is older and may be that of another sitting. */
   writeClock(clock: Clock): boolean {
-    this.#refused.clock = this.#refused.record === undefined && this.#storage.write(`${this.#name}:clock`, clock) ? undefined : clock
+    const hasRecord = this.#refused.record === undefined || this.writeRecord(this.#refused.record)
+    this.#refused.clock = hasRecord && this.#storage.write(`${this.#name}:clock`, clock) ? undefined : clock
     return this.#refused.clock === undefined
   }
 }

@@ -266,7 +266,8 @@ export class Session {
     this.#clock = { ...this.#clock, seen: wall, now: Math.max(this.#now + lost, phase === 'catching-up' ? goal : 0) }
     const isStored = this.#inputs.storage.writeClock(this.#clock)
     const left = this.#pauseLeft()
-    this.store.setState({ pauseLeft: Number.isFinite(left) ? Math.ceil(left / 1000) : null, ...(isStored ? {} : { notice: NOT_STORED }) })
+    const { notice } = this.store.getState()
+    this.store.setState({ pauseLeft: Number.isFinite(left) ? Math.ceil(left / 1000) : null, notice: !isStored ? NOT_STORED : notice === NOT_STORED ? '' : notice })
     this.#cancelTick = this.#ports.timers.after(TICK, () => this.#tick())
     if (lost > 0) this.#hurry(this.#clock.now)
   }
