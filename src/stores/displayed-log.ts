@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { LabEvent, Ns } from './contract.ts'
 import { parting } from './going-back.ts'
-import type { RunState } from './run.ts'
+import { isSkipping, type RunState } from './run.ts'
 
 /** The run as the panels show it. It lags behind the run itself if drawing takes longer than a frame. */
 export interface DisplayedLog {
@@ -71,10 +71,10 @@ export function createDisplayedLog(run: StoreApi<RunState>, frames: Frames): { s
   }
   const schedule = () => { cancel ??= frames.next(beat) }
   const changed = () => {
-    const { events, clock, began, pace, status } = run.getState()
+    const { events, clock } = run.getState()
     if (events !== source && events.length > 0) store.setState(take(run.getState()))
     // No frame is needed to end this wait: a lab that skips ahead keeps sending news.
-    if (began?.forwardOnly && pace.mode === 'until' && status === 'running' && frames.now() < drawnAt + WHILE_SKIPPING) return
+    if (isSkipping(run.getState()) && frames.now() < drawnAt + WHILE_SKIPPING) return
     if (events !== source || events.length > taken.length || clock.now !== store.getState().now) schedule()
   }
   return {

@@ -98,6 +98,10 @@ export type RunStore = StoreApi<RunState>
 export const isStarting = ({ status, events }: Pick<RunState, 'status' | 'events'>): boolean =>
   status === 'starting' || (status === 'running' && events.length === 0)
 
+/** A sitting runs through minutes of virtual time as fast as it can. */
+export const isSkipping = ({ began, pace, status }: Pick<RunState, 'began' | 'pace' | 'status'>): boolean =>
+  began?.forwardOnly === true && pace.mode === 'until' && status === 'running'
+
 /** How long (ms) after the last edit the affected services restart. */
 const RELOAD_AFTER_MS = 400
 const STOPPED_CLOCK: ClockState = { now: 0, steps: 0, pace: { mode: 'paused' }, idle: true }

@@ -204,6 +204,28 @@ test('a request is sent and its answer shown, with the call that it caused', asy
   await expect(page.getByRole('alert')).toContainText('is no address')
 })
 
+test('the dot of a request moves along its link, and that of the response moves back', async ({ page }) => {
+  // Holds every animation at its beginning, so that no dot is gone before the test has seen it.
+  await page.addInitScript(() => { Animation.prototype.play = function () { this.pause() } })
+  await open(page, 'events=900&atonce=12&pace=paused')
+  await page.getByRole('button', { name: 'Send', exact: true }).click()
+  const moves = async (kind: string) => {
+    const dots = page.locator(`i[data-kind="${kind}"]`)
+    await expect(dots).toHaveCount(2)
+    return dots.evaluateAll((all) => all.map((dot) => [0.001, 0.999].map((share) => {
+      const animation = dot.getAnimations()[0]!
+      const { delay, duration } = animation.effect!.getComputedTiming()
+      animation.currentTime = delay! + share * Number(duration)
+      const { x, y } = dot.getBoundingClientRect()
+      return { x, y }
+    })))
+  }
+  const [[from, to], [backFrom, backTo]] = [(await moves('request'))[0]!, (await moves('response')).at(-1)!]
+  const distance = (a = { x: NaN, y: NaN }, b = { x: NaN, y: NaN }) => Math.hypot(a.x - b.x, a.y - b.y)
+  expect(distance(from, to)).toBeGreaterThan(20)
+  expect(Math.max(distance(to, backFrom), distance(from, backTo))).toBeLessThan(2)
+})
+
 test('a speed that is chosen while paused keeps the pause, and a step says what it did', async ({ page }) => {
   await open(page, 'events=30&atonce=20&pace=paused')
   const bar = page.getByRole('region', { name: 'Virtual time' })

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import type { LabEvent } from '../../../contract/events.ts'
 import type { Ns } from '../../../contract/time.ts'
-import { useLessonStores } from '../../../stores/index.ts'
+import { isSkipping, useLessonStores } from '../../../stores/index.ts'
 import { linkId, type ExchangesView, type TopologyView } from '../../../telemetry/index.ts'
 import { noPlayout, play, settle, type Dot, type Playout } from './dotTiming.ts'
 import { cornersOf, pointAt, type Route } from './route.ts'
@@ -34,15 +34,14 @@ export function Dots({ events, state, exchanges, routes, live, still }: DotsProp
   const moving = useRef<Moving>({ log: null, routes, seen: new Map(), playout: noPlayout() })
 
   useEffect(() => {
-    const { began, pace } = run.getState()
     // A sitting that skips ahead would fill every link with dots, for minutes.
-    if (moving.current.log !== events || !live || (began?.forwardOnly && pace.mode === 'until')) {
+    if (moving.current.log !== events || !live || isSkipping(run.getState())) {
       moving.current = { log: events, routes, seen: new Map([...state.links].map(([id, link]) => [id, link.legs.length])), playout: noPlayout() }
       return layer.current!.replaceChildren()
     }
     if (reducedMotion()) return
     const wall = performance.now()
-    const fresh = newDots(moving.current, state, exchanges, wall, speedOf(pace))
+    const fresh = newDots(moving.current, state, exchanges, wall, speedOf(run.getState().pace))
     // If the boxes have moved, all dots go on along the new routes.
     const hasMoved = moving.current.routes !== routes
     if (hasMoved) layer.current!.replaceChildren()
