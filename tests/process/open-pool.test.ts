@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { openPool } from '../../src/process/open-pool.ts'
 import { readSnapshot } from '../../src/process/memory-image.ts'
+import { MachinePool } from '../../src/process/pool.ts'
 import { readImage } from '../../src/process/read-image.ts'
 import { fileURLToPath } from 'node:url'
 
@@ -61,4 +62,14 @@ it('two interpreters are made while the memory is still on its way', async () =>
   const machines = [await pool.take(), await pool.take()]
   expect(made).toBe(2)
   expect(machines.map(({ instance }) => instance.py.runPython('1 + 1'))).toEqual([2, 2])
+}, 60_000)
+
+it('makes no spare interpreter once it has made as many as it may', async () => {
+  const pool = new MachinePool(await readImage(folder), { base: `${folder}/` })
+  await pool.take()
+  await pool.prepare(3, 2)
+  expect(pool.take()).not.toBeInstanceOf(Promise)
+  const third = pool.take()
+  expect(third).toBeInstanceOf(Promise)
+  await third
 }, 60_000)

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { SECOND } from '../../../src/contract/time.ts'
@@ -59,4 +59,10 @@ it('[Z7] `check` proves the tasks, and finds a wrong repair that counts', async 
   const lax = folder(Object.fromEntries(Object.entries({ ...QUIZ, '../module.yaml': 'title: Part\n', 'tasks/hi/wrong/other.diff': QUIZ['tasks/hi/solution.diff']! }).map(([name, text]) => [`${LESSON}/${name}`, text as string])))
   const { code, stdout } = await faultline(lax.dir, 'check', LESSON, '--mutant', 'hi/other').finally(() => lax.remove())
   expect([code, stdout]).toEqual([1, expect.stringContaining('tasks/hi/wrong/other.diff counts as a repair')])
+})
+
+it('says why the file of a sitting cannot be read', async () => {
+  mkdirSync(path.join(made.dir, 'folder.json'))
+  expect(await run('test', 'folder.json', '--lesson', LESSON)).toMatchObject({ code: 2, stderr: expect.stringMatching(/folder\.json: it cannot be read \(EISDIR.*Save the sitting/) as string })
+  expect(await run('test', 'lost.json', '--lesson', LESSON)).toMatchObject({ code: 2, stderr: expect.stringContaining('lost.json: there is no such file') as string })
 })
