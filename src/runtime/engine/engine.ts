@@ -29,6 +29,8 @@ const EXEC_LIMITS = { memory: 2048 * 1024 * 1024, ticks: Number.MAX_SAFE_INTEGER
 const BISECT = { runs: 150, ms: 120_000 }
 /** How many milliseconds the world of a check runs before messages are handled again. */
 const CHECK_SLICE = 50
+/** The least milliseconds between two signs of life. A database's script asks for one with each statement. */
+const BETWEEN_SIGNS = 100
 
 const limitsOf = ({ limits: { memory } }: RunRequest): ProcessLimits => ({ memory, ticks: LIMITS.ticks, kills: true })
 
@@ -54,6 +56,8 @@ export class Engine {
   #outsideIds = 0
   /** When messages were last handled, in ms of the host's clock. */
   #turnedAt = 0
+  /** When the last sign of life was sent, by the same clock. */
+  #shownAt = -Infinity
 
   /** `openGuests`: opens a place for services that a check keeps separate, if the host has one. */
   constructor(pool: MachinePool, platform: Platform, host: EngineHost, openGuests: (() => Promise<Guests>) | null = null) {
@@ -76,7 +80,12 @@ export class Engine {
   }
 
   /** Tells the page that the thread works. Until an interpreter returns, the thread reads no messages, so it cannot answer a ping. */
-  showLife(): void { this.#host.post({ type: 'pong', runId: '', nonce: 0 }) }
+  showLife(): void {
+    const now = this.#platform.realNow()
+    if (now < this.#shownAt + BETWEEN_SIGNS) return
+    this.#shownAt = now
+    this.#host.post({ type: 'pong', runId: '', nonce: 0 })
+  }
 
   #handle(message: HostMessage): void {
     switch (message.type) {
