@@ -18,7 +18,8 @@ RESULT = (
 )
 MISSING_AWAIT = (
     "500 means that the function raised an exception. The traceback is in the logs of orders. Is there an `await` before each call of the "
-    "AsyncClient, and none before `print_label`?"
+    "AsyncClient, and none before `print_label`? With `asyncio.to_thread`, pass the function and do not call it: "
+    "`asyncio.to_thread(print_label, order)`."
 )
 PRINTER = (
     "print_label cannot be awaited, so it has to run in another thread: make the endpoint a plain `def`, or write "
@@ -42,7 +43,7 @@ def test_answers_as_before(lab):
     expect(lab, lab.get(DELIVERY), 200, {"id": "o-1", "delivery": "on its way"})
     label = lab.post(LABEL)
     expect(lab, label, 201, {"id": "o-1", "label": "L-o-1"})
-    assert label.elapsed >= 0.4, f"POST {LABEL} took {label.elapsed:.2f} s, but the printer needs 0.4 s: leave printer.py unchanged"
+    assert label.elapsed >= 0.4, f"POST {LABEL} took {label.elapsed:.2f} s, but the printer needs 0.4 s: wait until it has printed the label, and leave printer.py unchanged"
     expect(lab, lab.post(PICKUP), 201, {"id": "o-1", "pickup": "confirmed"})
     nobody = lab.get(f"{ORDERS}/o-9/delivery")
     assert nobody.status == 404, f"GET /orders/o-9/delivery got {described(nobody)}, expected 404"
@@ -69,10 +70,18 @@ def test_while_labels_are_printed(lab):
 @pytest.mark.points(3)
 @pytest.mark.hint(SLEEP)
 def test_while_pickups_are_booked(lab):
-    """While twenty pickups wait for confirmation, an order still arrives at once"""
+    """While pickups wait for confirmation, orders and further pickups are not held up"""
     since = lab.now
     give_up(lab, PICKUP, times=20, method="POST")
     stays_prompt(lab, since, "twenty pickups were waiting for confirmation")
+    since = lab.now
+    give_up(lab, PICKUP, times=60, method="POST")
+    lab.sleep(0.1)
+    lab.hint(POOL)
+    name_the_call(lab, since)
+    asked = lab.events(kind="http.request", from_="orders", to="carrier", since=since)
+    booked = sum(event.method == "POST" for event in asked)
+    assert booked >= 60, f"sixty callers booked a pickup at once, and after 0.15 s only {booked} had reached the carrier, expected all sixty"
 
 
 @pytest.mark.points(2)
@@ -120,7 +129,7 @@ def test_twenty_labels(lab):
 
 
 @pytest.mark.points(1)
-@pytest.mark.hint("Without a pause, orders polls the carrier again as soon as it has responded. Keep the pause of 0.2 s.")
+@pytest.mark.hint("Without a pause, orders polls the carrier again as soon as it has responded. Keep the pause of 0.2 s. `asyncio.sleep` only pauses if you `await` it.")
 def test_asks_with_patience(lab):
     """orders polls the carrier at most five times a second"""
     since = lab.now
