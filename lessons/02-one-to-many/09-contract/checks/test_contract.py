@@ -8,11 +8,12 @@ CONTRACT = "stock/test_for_orders.py"
 HARMLESS = {
     "other-numbers": (
         "How many teapots there are changes all the time. Check that `pieces` is a number, not which one. To ask for too many, ask for a million. "
-        "Do not check that a reservation lowers the number: how stock counts is the other team's work."
+        "Do not check that a reservation lowers the number: how stock counts is the other team's work. "
+        "Do not send what orders never sends, such as 0 pieces: the other team may decide to accept that."
     ),
     "new-fields": "A new field does not disturb orders, and neither does another order of the fields. Do not compare the whole response: check only the fields that orders reads.",
     "no-shelf": "orders never reads `shelf` or `item`, so the stock team may remove them. Check only the fields that orders reads.",
-    "other-ids-and-messages": "orders passes on the ID as it is, and never reads the text of an error. Check that there is an ID, and check the status of an error.",
+    "other-ids-and-messages": "orders passes on the ID as it is, and never reads the text of an error. Check that there is an ID, and check only the status of an error. Even the field `detail` may go.",
 }
 CORRECT = [list(HARMLESS)[-1]]
 TOO_STRICT = "This test also stops a version that does not disturb orders, so it does not count yet. First make the two checks at the top pass."

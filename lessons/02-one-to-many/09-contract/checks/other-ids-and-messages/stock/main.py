@@ -2,8 +2,9 @@
 
 from itertools import count
 
-from fastapi import FastAPI, HTTPException
-from pydantic import BaseModel, PositiveInt
+from fastapi import FastAPI, HTTPException, Request
+from fastapi.responses import JSONResponse
+from pydantic import BaseModel, NonNegativeInt
 
 app = FastAPI(title="stock")
 
@@ -15,7 +16,12 @@ NUMBERS = count(1)
 
 class NewReservation(BaseModel):
     item: str
-    pieces: PositiveInt
+    pieces: NonNegativeInt
+
+
+@app.exception_handler(HTTPException)
+async def show_error(_request: Request, error: HTTPException) -> JSONResponse:
+    return JSONResponse({"error": error.detail}, error.status_code)
 
 
 @app.get("/items/{item}")

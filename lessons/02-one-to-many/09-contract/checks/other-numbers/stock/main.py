@@ -3,7 +3,7 @@
 from itertools import count
 
 from fastapi import FastAPI, HTTPException
-from pydantic import BaseModel, PositiveInt
+from pydantic import BaseModel, NonNegativeInt
 
 app = FastAPI(title="stock")
 
@@ -16,7 +16,7 @@ NUMBERS = count(1)
 
 class NewReservation(BaseModel):
     item: str
-    pieces: PositiveInt
+    pieces: NonNegativeInt
 
 
 @app.get("/items/{item}")

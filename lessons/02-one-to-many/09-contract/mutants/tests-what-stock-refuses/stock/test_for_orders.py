@@ -1,0 +1,44 @@
+"""What the orders service needs from stock.
+
+The orders team writes it. The stock team runs it before each release.
+"""
+
+import pytest
+from fastapi.testclient import TestClient
+from main import app
+
+
+@pytest.fixture
+def stock() -> TestClient:
+    """Return a client of the version that is to be released."""
+    return TestClient(app)
+
+
+def test_item(stock: TestClient) -> None:
+    response = stock.get("/items/teapot")
+    assert response.status_code == 200
+    assert isinstance(response.json()["pieces"], int)
+
+
+def test_unknown_item(stock: TestClient) -> None:
+    response = stock.get("/items/elephant")
+    assert response.status_code == 404
+
+
+def test_reservation(stock: TestClient) -> None:
+    wanted = {"item": "teapot", "pieces": 1}
+    response = stock.post("/reservations", json=wanted)
+    assert response.status_code == 201
+    assert "id" in response.json()
+
+
+def test_sold_out(stock: TestClient) -> None:
+    wanted = {"item": "teapot", "pieces": 1_000_000}
+    response = stock.post("/reservations", json=wanted)
+    assert response.status_code == 409
+
+
+def test_no_pieces(stock: TestClient) -> None:
+    wanted = {"item": "teapot", "pieces": 0}
+    response = stock.post("/reservations", json=wanted)
+    assert response.status_code == 422
