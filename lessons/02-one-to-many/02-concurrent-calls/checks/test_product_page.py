@@ -58,8 +58,15 @@ def test_no_price(lab):
         with lab.fault("down", from_="orders", to=department):
             response = lab.get(PAGE)
         if response.status == 500:
-            lab.hint("The group raises an `ExceptionGroup`, because several tasks may fail. `except*`, with a star, looks into it.")
+            lab.hint(
+                "The group raises an `ExceptionGroup`, because several tasks may fail. `except*`, with a star, looks into it. "
+                "Raise your `HTTPException` there. If a task raises it, the group wraps it, too, and FastAPI returns a 500."
+            )
         assert response.status in (502, 503, 504), f"{department} did not respond, and GET /products/teapot got {described(response)}, expected 503"
+    with lab.fault("http_abort", httpStatus=500, from_="orders", to="prices"):
+        response = lab.get(PAGE)
+    lab.hint("For an error response, `ask` raises an `httpx2.HTTPStatusError`. Catch `httpx2.HTTPError`, which covers that, too.")
+    assert response.status in (502, 503, 504), f"prices had errors, and GET /products/teapot got {described(response)}, expected 503"
     with lab.fault("timeout", timeout=0, from_="orders", to="prices"):
         response = lab.get(PAGE)
     lab.hint("A call can fail in many ways, and a timeout is one of them. Keep the timeout of the client, and catch `httpx2.HTTPError`, which covers them all.")
