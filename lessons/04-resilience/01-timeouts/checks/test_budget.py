@@ -18,6 +18,8 @@ def test_passes_the_payment_on(lab):
     cup = lab.get(f"{ORDERS}/o-2")
     lab.hint("A 200 from payments only says that it knows the order. Whether the order is paid is in the body, as `status`.")
     assert cup.ok and cup.json().get("payment") == "open", f"payments says that o-2 is open, and GET /orders/o-2 got {described(cup)}, expected \"payment\": \"open\""
+    lab.hint("A response is degraded only when the payment is unknown. An open payment is known, so return `degraded: False` with it.")
+    assert cup.json().get("degraded") is False, f"payments says that o-2 is open, and GET /orders/o-2 got {described(cup)}, expected \"degraded\": false"
     nothing = lab.get(f"{ORDERS}/o-9")
     lab.hint("Only a missing payment is replaced by `unknown`. Look for the order first, as the starter does, and return 404 if there is none.")
     assert nothing.status == 404, f"there is no order o-9, and GET /orders/o-9 got {described(nothing)}, expected 404"
@@ -77,6 +79,13 @@ def test_payments_answers_503(lab):
     if response.ok and "paid" in response.text:
         lab.hint("Nobody knows now whether the order is paid. Do not keep payments from earlier responses: they may have changed since.")
     expect_degraded(lab, response, "payments had responded once, and then returned 503")
+    with lab.fault("http_abort", httpStatus=500, to="payments"):
+        cup = lab.get(f"{ORDERS}/o-2")
+    lab.hint("A 503 is only one of many error statuses. `response.raise_for_status()` raises an HTTPStatusError for all of them.")
+    assert cup.status == 200, f"payments returned 500, and GET /orders/o-2 got {described(cup)}, expected 200 with a degraded body"
+    expected = {**DEGRADED, "id": "o-2", "item": "cup"}
+    lab.hint("A degraded response shows the order that the caller asked for. Take its id and item from `ORDERS`, and add the unknown payment.")
+    assert cup.json() == expected, f"payments returned 500, and the body for o-2 was {cup.text}, expected {expected}"
 
 
 @pytest.mark.points(1)
@@ -120,6 +129,12 @@ def test_recovers_by_itself(lab):
             "`asyncio.shield` stop waiting, but do not stop the call. asyncio.timeout cancels it, and frees its connection."
         )
     expect_full(response, "payments had been back for 5 s")
+    # A long pause may have ended just in time above. This outage ends right after the failure that begins the pause.
+    with lab.fault("http_abort", httpStatus=503, to="payments"):
+        lab.get(ORDER)
+    lab.sleep(5)
+    lab.hint("After a failure, orders stays away from payments for too long. The payment has to be back within 5 s, so ask payments again for each request.")
+    expect_full(lab.get(ORDER), "payments had failed one more request, and had then been back for 5 s")
 
 
 @pytest.mark.points(2)
@@ -158,7 +173,7 @@ def is_degraded(response, when):
 
 def in_budget(response, when):
     assert response.status != 0, f"{when}, and GET /orders/o-1 got no response after {response.elapsed:.1f} s ({response.error}), expected one within {BUDGET:.0f} s"
-    assert response.elapsed <= BUDGET, f"{when}, and GET /orders/o-1 took {response.elapsed:.2f} s, expected at most {BUDGET:.0f} s"
+    assert response.elapsed <= BUDGET, f"{when}, and GET /orders/o-1 took {response.elapsed:.3f} s, expected at most {BUDGET:.0f} s"
 
 
 def name_the_cause(lab, response):
@@ -176,6 +191,8 @@ def name_the_cause(lab, response):
         lab.hint("Nothing ended the call. With timeout=None, HTTPX waits as long as the network does. Put a limit around the call.")
     elif late and response.elapsed > 4:
         lab.hint("The timeout that ended the call is longer than the budget. HTTPX waits 5 s by default, and the budget is 1 s.")
+    elif late and response.elapsed < BUDGET + 0.05:
+        lab.hint("The call to payments used up the whole budget. Orders itself and the way back need some time, too, so give payments 0.8 s.")
 
 
 def stuck(lab, since):

@@ -1,0 +1,3 @@
+# Is ready for a 503, and reads the body of a 500 as if it were a payment.
+fails: [test_payments_answers_503]
+hint: only one of many error statuses

@@ -1,0 +1,3 @@
+# Calls an open payment degraded.
+fails: [test_passes_the_payment_on]
+hint: An open payment is known
