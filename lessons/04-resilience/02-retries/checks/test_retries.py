@@ -110,9 +110,13 @@ def test_gives_up(lab):
     paid = lab.post(f"{ORDERS}/o-2/payment")
     assert paid.status == 503, f"payments returned 503, and POST /orders/o-2/payment got {described(paid)}, expected 503"
     lab.crash("payments")
+    since = lab.now
     shown = lab.get(ORDER)
     lab.hint("A service that has crashed refuses connections. HTTPX2 then raises a ConnectError, which is no timeout. `httpx2.HTTPError` covers both.")
     assert shown.status == 200 and shown.json()["degraded"] is True, f"payments had crashed, and GET /orders/o-1 got {described(shown)}, expected 200 and degraded"
+    tried = len(lab.events(kind="net.connect", from_="orders", to="payments", since=since))
+    lab.hint("A refused connection is no response, and payments may be back in a moment. Retry after an `httpx2.HTTPError`, as you do after a timeout.")
+    assert tried > 1, "payments had crashed, and orders gave up after the first refused connection, expected retries"
 
 
 @pytest.mark.points(2)
@@ -239,6 +243,13 @@ def test_no_storm(lab):
     sent = len(requests(lab, since))
     lab.hint("GET and POST go to the same payments service, so they have to share one budget.")
     assert sent <= 7, f"payments was still down, and orders sent it {sent} requests for five calls of POST /orders/o-2/payment, expected at most 7"
+    lab.restart("orders")  # with a full budget of retries
+    lab.wait_ready("orders")
+    since = lab.now
+    lab.burst(ORDER, times=20)
+    sent = len(requests(lab, since))
+    lab.hint("Many callers saw the same retries in the budget, and all of them used those. Take the retry out as soon as you have seen it, before you wait.")
+    assert sent <= 37, f"payments was down, twenty callers came at once after a restart of orders, and orders sent it {sent} requests, expected about 30"
 
 
 @pytest.mark.points(2)

@@ -2,4 +2,5 @@
 fails:
   - test_gets_over_a_failure
   - test_charges_once
+  - test_gives_up
 hint: no response within the timeout
