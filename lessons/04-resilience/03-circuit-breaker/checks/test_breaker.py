@@ -17,6 +17,7 @@ STUCK = (
     "The trial succeeded, but the breaker never learned of it, and waits for its result forever. Record how every call ends, "
     "also one that gets a 4xx."
 )
+OLD = "Old failures must not count forever. Add every result to a deque(maxlen=10), also each success. New results then push the old ones out."
 NO_TRIAL = "The breaker never let another call through. Each time it opens, the 5 s begin again, and then the next call is a new trial."
 
 
@@ -113,7 +114,7 @@ def test_one_success_is_not_enough(lab):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint("Old failures must not count forever. A deque(maxlen=10) forgets the oldest result by itself.")
+@pytest.mark.hint(OLD)
 def test_single_failures(lab):
     """Single failures, each followed by ten successes, do not open the breaker"""
     for number in range(1, 7):
@@ -123,7 +124,7 @@ def test_single_failures(lab):
         if number == 1:
             lab.hint("The breaker opened after a single failed call. Wait until five of the last ten have failed.")
         expect_paid(lab, f"payments had failed {number} of {11 * number - 10} calls")
-        lab.hint("Old failures must not count forever. A deque(maxlen=10) forgets the oldest result by itself.")
+        lab.hint(OLD)
         lab.sleep(11)
         lab.burst(ORDER, times=10)
 
