@@ -92,9 +92,14 @@ def test_gives_places_back(lab):
     """After failed calls, all places are free again"""
     for fault in ({"type": "http_abort", "httpStatus": 500}, {"type": "down"}, {"type": "latency", "latency": 5000}):
         with lab.fault(**fault, to="carrier"):
-            slowest = max(response.elapsed for response in lab.burst(DELIVERY, times=12))
+            waits = sorted(response.elapsed for response in lab.burst(DELIVERY, times=12))
+        slowest = waits[-1]
         if slowest > 2.5:
-            lab.hint("A call without a timeout keeps its place for too long. The 0.3 s only limit the wait for a place. Keep `CALL_TIMEOUT` around the call itself.")
+            if waits[PLACES - 1] > 2.5:
+                lab.hint("A call without a timeout keeps its place for too long. The 0.3 s only limit the wait for a place. Keep `CALL_TIMEOUT` around the call itself.")
+            else:
+                # The ten calls with a place ended in time. Only the callers behind them were late.
+                lab.hint(FULL)
             pytest.fail(f"the carrier did not respond, and a caller waited for {slowest:.1f} s, expected at most 0.3 s for a place and 2 s for the call")
     lab.sleep(3)
     served = sum(map(is_delivery, lab.burst(DELIVERY, times=PLACES)))
