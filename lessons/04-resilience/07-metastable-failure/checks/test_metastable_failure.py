@@ -11,13 +11,20 @@ LOOP = (
     "Payments gets more attempts than it can do, so all of them are late, and each late one causes another. Limit the retries of all calls together: "
     "to a tenth of the calls, for example. Then payments gets less than it can do, and catches up."
 )
-OPENS = "Payments was healthy again, and orders did not even ask. Whatever stops the calls has to let them through again after a short time."
+SLOW = (
+    "Payments is still busy with the attempts that piled up before, and catches up too slowly. Limit the retries of all calls together: "
+    "save up only about five, and let each call earn only a tenth of one."
+)
+OPENS = (
+    "Payments was healthy again, and orders did not even ask. A breaker has to let calls through again after a short time. "
+    "A budget limits only the retries, never the first attempt."
+)
 SAVED = (
     "Orders has saved up so many retries in the good times that it can afford a whole storm. Put a limit on what it saves up, such as five retries."
 )
 RETRY = (
-    "One failure in ten calls is no outage, and a second attempt would have worked. Keep the retries, and only limit their share: each call earns a "
-    "tenth of a retry."
+    "One failure in ten calls is no outage, and a second attempt would have worked. Keep the retries, also after a 503. Only limit their share: "
+    "each call earns a tenth of a retry."
 )
 LONGER = (
     "Orders gets past a short outage, but a longer one still starts the loop. A longer timeout only moves the point at which it begins. "
@@ -70,18 +77,16 @@ def test_single_failures(lab):
     """When payments fails now and then, customers do not notice"""
     for number in range(1, 9):
         lab.load(ORDER, every=EVERY, for_=2.5)
-        lab.arm("http_abort", httpStatus=503, percentage=100, to="payments", path="/payments", duration=20)
-        response = lab.get(ORDER)
-        assert served(response), (
+        response, single = fail_once(lab)
+        assert served(response) or not single, (
             f"payments failed one request after ten good ones, in round {number} of 8. GET /orders/o-1 then got {described(response)}, expected the order, after a second attempt"
         )
     lab.arm("hang", to="payments", duration=3000)
     # Whether it recovers at all is the matter of another check.
     if all(map(served, lab.load(ORDER, every=EVERY, for_=13)[-16:])):
-        lab.arm("http_abort", httpStatus=503, percentage=100, to="payments", path="/payments", duration=20)
-        response = lab.get(ORDER)
+        response, single = fail_once(lab)
         lab.hint(DEBT)
-        assert served(response), (
+        assert served(response) or not single, (
             f"the shop had recovered from an outage, and payments failed one request after sixteen good ones. GET /orders/o-1 then got {described(response)}, "
             "expected the order, after a second attempt"
         )
@@ -102,12 +107,25 @@ def test_bad_days(lab):
         day.objective("share of customers served, 4 s after the last fault", right / len(last), at_least=0.97)
 
 
-def expect_recovered(lab, responses, since, when, too_many=LOOP):
+def fail_once(lab):
+    """Request an order while payments fails for a moment. Return the response, and whether only one attempt met the fault: a quick retry meets it, too."""
+    since = lab.now
+    lab.arm("http_abort", httpStatus=503, percentage=100, to="payments", path="/payments", duration=20)
+    response = lab.get(ORDER)
+    requests = lab.events(kind="http.request", from_="orders", to="payments", since=since)
+    return response, sum(request.t <= since + 0.02 and request.path.startswith("/payments") for request in requests) <= 1
+
+
+def expect_recovered(lab, responses, since, when, too_many=None):
     """Everybody who came after that moment was served."""
     last = responses[-16:]
     right = sum(map(served, last))
     asked = sum(request.t < since + 4 for request in lab.events(kind="http.request", from_="orders", to="payments", since=since))
-    lab.hint(too_many if asked > 8 else OPENS)
+    if asked <= 8:
+        lab.hint(OPENS)
+    else:
+        # Payments can do 40 requests in these 4 s.
+        lab.hint(too_many or (LOOP if asked >= 40 else SLOW))
     assert right == len(last), f"{when}. Of the next {len(last)} customers, {right} were served. Payments can do 10 requests a second, and orders sent it {asked / 4:.0f}"
 
 

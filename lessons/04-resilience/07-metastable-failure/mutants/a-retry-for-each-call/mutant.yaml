@@ -1,4 +1,3 @@
 # Each call earns a whole retry, so payments gets twice as many requests.
 fails: [test_recovers, test_another_trigger, test_bad_days]
-hint: Payments gets more attempts than it can do, so all of them are late, and
-  each late one causes another.
+hint: catches up too slowly
