@@ -1,4 +1,4 @@
-"""What customers get from two copies of orders. Each check starts with empty orders, and no kettle in the warehouse."""
+"""What customers get from two copies of orders. Each check starts with no orders. The warehouse has one cup, and no kettle."""
 
 import pytest
 
@@ -64,9 +64,12 @@ def test_sold_out(lab):
     for item in ("kettle", "elephant"):
         refused = lab.put(f"{ORDERS}/b-5", json={"item": item})
         assert refused.status == 409, f"there is no {item} in the warehouse, and PUT /orders/b-5 got {described(refused)}, expected 409"
+    # Both copies have now heard that there are teapots.
+    for _ in range(2):
+        lab.put(f"{ORDERS}/b-6", json={"item": "teapot"})
     with lab.fault("down", from_="orders", to="stock"):
         unknown = lab.put(f"{ORDERS}/b-5", json={"item": "teapot"})
-    lab.hint("Without the stock service, nobody knows what is left. Return a 503, as in Call another service.")
+    lab.hint("Without the stock service, nobody knows what is left. An earlier response may be out of date, so ask for each order. Return a 503 if there is no response.")
     assert unknown.status in (502, 503, 504), f"the stock service did not respond, and PUT /orders/b-5 got {described(unknown)}, expected 503"
     with lab.fault("http_abort", httpStatus=500, from_="orders", to="stock"):
         unknown = lab.put(f"{ORDERS}/b-5", json={"item": "teapot"})
@@ -86,6 +89,8 @@ def expect(lab, order, item, when=None):
     logs = "".join(lab.logs("orders")) if response.status == 500 else ""
     if response.status == 0:
         lab.hint("Orders does not respond. If it has ended, its logs say why.")
+    elif response.status == 409:
+        lab.hint("The warehouse has this item, and one piece is enough. Return a 409 only if `pieces` is 0, or if the stock service returns a 404.")
     elif "UniqueViolation" in logs:
         lab.hint("The order is there already. `session.merge(...)` changes it then, and `session.add(...)` does not.")
     elif "UndefinedTable" in logs:

@@ -7,4 +7,4 @@ CREATE TABLE orders (id text PRIMARY KEY, item text NOT NULL);
 CREATE DATABASE stock;
 \c stock
 CREATE TABLE items (name text PRIMARY KEY, pieces integer NOT NULL);
-INSERT INTO items VALUES ('teapot', 30), ('cup', 400), ('kettle', 0);
+INSERT INTO items VALUES ('teapot', 30), ('cup', 1), ('kettle', 0);
