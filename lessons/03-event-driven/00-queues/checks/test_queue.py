@@ -1,5 +1,7 @@
 """What customers see, and which mails they get. The mail service takes 0.3 s for each mail."""
 
+from email.utils import parsedate
+
 import pytest
 
 ORDERS = "http://orders:8001/orders"
@@ -17,6 +19,10 @@ ROOM = (
 )
 AGAIN = "The worker repeats a mail that has failed, and all others wait behind it. A 422 means that the mail itself is wrong. So print the error, and go on."
 DONE = "`queue.join()` waits until there was a `task_done()` for each `get()`, even if the mail failed. So call it in a `finally`."
+LAST = (
+    "The queue is already empty while the worker sends the last mail. So always `await queue.join()`, and do not rely on `queue.empty()`. Call `task_done()` "
+    "only after `confirm` has ended."
+)
 
 
 @pytest.mark.points(3)
@@ -91,6 +97,9 @@ def test_too_many(lab):
     lab.hint('A 503 alone does not say when to come back: `HTTPException(503, ..., headers={"Retry-After": "5"})`.')
     silent = [response for response in responses if response.status == 503 and not response.headers.get("retry-after")]
     assert not silent, f"sixty customers ordered at the same moment, and {len(silent)} got a 503 without Retry-After"
+    lab.hint('Programs read this header, so it takes a whole number of seconds without a unit: `{"Retry-After": "5"}`.')
+    for value in (response.headers.get("retry-after") for response in responses if response.status == 503):
+        assert value.isdigit() or parsedate(value), f"a 503 had the header `Retry-After: {value}`, expected a whole number of seconds"
     lab.hint("A 201 is a promise. If there is no room for the mail, do not accept the order.")
     sent = len(mails(lab))
     assert sent == accepted, f"sixty customers ordered at the same moment, and {accepted} of them got a 201, but {sent} mails were sent"
@@ -110,7 +119,18 @@ def test_stop(lab):
     sent, took = len(mails(lab)), lab.now - start
     if sent == 20:
         lab.hint(DONE)
+    elif sent == 19:
+        lab.hint(LAST)
     assert sent == 20 and took < 9, f"twenty customers had ordered, and orders was stopped. It took {took:.0f} s, and sent {sent} mails, expected 20 mails in about 6 s"
+    lab.restart("orders")
+    lab.wait_ready("orders")
+    # The worker has taken the order out of the queue, and is still connecting.
+    with lab.fault("latency", latency=400, direction="upstream", from_="orders", to="post"):
+        expect_placed(place(lab, "last"))
+        lab.stop("orders")
+        lab.sleep(2)
+    lab.hint(LAST)
+    assert "last" in mails(lab), "one customer had ordered, and orders was stopped right after that. The customer got no mail"
 
 
 @pytest.mark.points(2)
