@@ -17,6 +17,9 @@ UNDO_ON = (
 )
 TWICE = "The customer has paid twice. A step that is repeated needs the same ID as before: use the ID of the order, as `ask` does."
 FINISHED = "An order that is done stays done. After a restart, only look for orders that are `new` or `cancelling`."
+SAVE_THE_END = (
+    "Save `done` or `cancelled` when an order ends, and leave such orders alone after a restart. Otherwise, each restart repeats the steps of all old orders."
+)
 DECIDED = (
     "Once a service has refused, the order is cancelled for good. Save that before the first DELETE. Otherwise, orders continues after the restart as if "
     "nobody had refused."
@@ -25,7 +28,10 @@ UNKNOWN = (
     "No response does not mean that nothing happened: the customer may have paid. Repeat the request until there is a response, or undo this step as well."
 )
 PATIENT = "A refund must not get lost because a service is down for a moment. Repeat the DELETE until there is a response, as `ask` does."
-ALL_OF_THEM = "One order that is refused must not keep the others from being finished. Raise the 409 only in the endpoint, and not in what runs after a restart."
+ALL_OF_THEM = (
+    "Finish each order that `find_all` returns. One order that is refused must not keep the others from being finished. Raise the 409 only in the endpoint, "
+    "and not in what runs after a restart."
+)
 TOO_EARLY = "The customer was refused before the money was back. Wait for the response to each DELETE, and only then raise the 409."
 IN_A_TASK = (
     "Orders takes no requests until the lifespan reaches its `yield`, and an old order may wait for a long time. Do not await the old orders there. "
@@ -41,11 +47,11 @@ def test_delivered(lab):
     lab.sleep(5)
     assert response.ok, f"everybody had accepted the order, and PUT /orders/o-1 got {described(response)}, expected 200"
     assert books(lab) == (45, 1, 1), f"a teapot was ordered; afterwards {in_words(books(lab))}, expected 45 € paid, 1 item taken and 1 parcel sent"
-    lab.restart("orders")
-    lab.wait_ready("orders")
-    lab.sleep(5)
+    again = steps_after_restart(lab)
     lab.hint(FINISHED)
     assert books(lab) == (45, 1, 1), f"a teapot was ordered and sent. Then orders was restarted, and afterwards {in_words(books(lab))}, expected no change"
+    lab.hint(SAVE_THE_END)
+    assert not again, f"an order was done. Then orders was restarted, and sent {again[0]} again, expected no request"
 
 
 @pytest.mark.points(3)
@@ -66,6 +72,9 @@ def test_refused(lab):
             f"{why}. When the customer got the {response.status}, {in_words(at_once)}, expected that everything was undone by then"
         )
         lab.hint(UNDO)
+    again = steps_after_restart(lab)
+    lab.hint(SAVE_THE_END)
+    assert not again, f"two orders were cancelled. Then orders was restarted, and sent {again[0]}, expected no request"
 
 
 @pytest.mark.points(4)
@@ -152,6 +161,16 @@ def test_several(lab):
 
 def place(lab, order_id, order, timeout=30):
     return lab.put(f"{ORDERS}/{order_id}", json=order, timeout=timeout)
+
+
+def steps_after_restart(lab):
+    """Restart orders, and return the steps and compensations that it sends then."""
+    since = lab.now
+    lab.restart("orders")
+    lab.wait_ready("orders")
+    lab.sleep(5)
+    sent = lab.events("http.request", from_="orders", since=since)
+    return [f"{one.method} {one.path} to {one.to}" for one in sent if one.method in ("PUT", "DELETE")]
 
 
 def books(lab):

@@ -1,0 +1,132 @@
+"""The orders service. An order needs money, an item and a parcel."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+import httpx2
+from fastapi import FastAPI, HTTPException
+from sqlmodel import Field, Session, SQLModel, create_engine, select
+
+# Each order has to go through these three, in this order.
+SERVICES = ["payments", "stock", "delivery"]
+
+
+class NewOrder(SQLModel):
+    item: str
+    city: str
+
+
+class Order(NewOrder, table=True):
+    id: str = Field(primary_key=True)
+    state: str = "new"
+
+
+# On a volume, so the data survives a crash.
+engine = create_engine("sqlite:////data/orders.db")
+client = httpx2.AsyncClient()
+
+
+@asynccontextmanager
+async def lifespan(_app: FastAPI) -> AsyncIterator[None]:
+    SQLModel.metadata.create_all(engine)
+    async with client:
+        resuming = asyncio.create_task(resume())
+        yield
+        resuming.cancel()
+
+
+app = FastAPI(title="orders", lifespan=lifespan)
+
+
+@app.get("/health")
+async def health() -> dict:
+    return {"status": "ok"}
+
+
+@app.put("/orders/{order_id}")
+async def place(order_id: str, new: NewOrder) -> Order:
+    order = Order(id=order_id, item=new.item, city=new.city)
+    # From here on, the order will be finished, even after a crash.
+    await save(order)
+    await finish(order)
+    if order.state == "cancelled":
+        raise HTTPException(409, "we cannot deliver this")
+    return order
+
+
+async def finish(order: Order) -> None:
+    """Do all steps, or none. Continue where the order is."""
+    if order.state == "new":
+        order.state = await do_steps(order)
+        # First store what was decided, and only then act on it.
+        await save(order)
+    if order.state == "cancelling":
+        for service in reversed(SERVICES):
+            await ask("DELETE", service, order)
+        order.state = "cancelled"
+
+
+async def do_steps(order: Order) -> str:
+    """Do one step after the other, and return the order's next state."""
+    for service in SERVICES:
+        if not await ask("PUT", service, order):
+            return "cancelling"
+    return "done"
+
+
+async def resume() -> None:
+    """Finish the orders that a crash has interrupted."""
+    for state in ["new", "cancelling"]:
+        for order in await asyncio.to_thread(find_all, state):
+            await finish(order)
+
+
+@app.get("/orders/{order_id}")
+async def show(order_id: str) -> dict:
+    """Return what each service has for this order."""
+    found = {}
+    for service in SERVICES:
+        response = await client.get(url_of(service, order_id))
+        found |= response.raise_for_status().json()
+    return found
+
+
+def url_of(service: str, order_id: str) -> str:
+    return f"http://{service}:8002/orders/{order_id}"
+
+
+async def ask(method: str, service: str, order: Order) -> bool:
+    """PUT does a step, DELETE undoes it. Return whether it was done."""
+    body = None
+    if method == "PUT":
+        body = {"item": order.item, "city": order.city}
+    while True:
+        try:
+            response = await client.request(
+                method, url_of(service, order.id), json=body
+            )
+            if response.status_code < 500:
+                return response.is_success
+        except httpx2.HTTPError as error:
+            print(f"{service} does not respond: {error!r}")
+        # Nobody knows whether it was done, so ask again.
+        await asyncio.sleep(0.5)
+
+
+async def save(order: Order) -> None:
+    """Store the order. Once this returns, it survives a crash."""
+    # Database calls block, so they run in a thread, not in the event loop.
+    await asyncio.to_thread(write, order)
+
+
+def write(order: Order) -> None:
+    with Session(engine) as session:
+        session.merge(order)
+        session.commit()
+
+
+def find_all(state: str) -> list[Order]:
+    """Return all orders in this state."""
+    with Session(engine) as session:
+        return session.exec(select(Order).where(Order.state == state)).all()
