@@ -6,6 +6,7 @@ FILE = "experiments/slow-payments.yaml"
 ORDER = "http://orders:8001/orders/o-1"
 BUDGET = 1.0
 FULL = {"id": "o-1", "item": "teapot", "payment": "paid", "degraded": False}
+DEGRADED = {**FULL, "payment": "unknown", "degraded": True}
 
 NO_TIMEOUT = "an orders service without a timeout"
 WITH_TIMEOUT = "an orders service that responds in time"
@@ -20,6 +21,10 @@ def test_finds_the_weakness(lab):
     run = lab.experiment(FILE, on="long-timeout")
     lab.hint("The probe allows more time than orders has promised. Let it wait for 1 s, and no longer.")
     assert run.deviated, f"the experiment ran on an orders service that gives up on payments only after 1.2 s, and did not find that. {run.verdict}"
+    probes = run.journal["experiment"]["steady-state-hypothesis"]["probes"]
+    allowed = [probe["tolerance"] for probe in probes if "/orders/" in probe["provider"].get("url", "")]
+    lab.hint("A customer who gets a quick error has no order. Let the probe accept only the status 200.")
+    assert not allowed or not all(map(accepts_errors, allowed)), f"the probe accepts the statuses {allowed[0]}, expected that it fails for an error response"
 
 
 @pytest.mark.points(2)
@@ -49,7 +54,7 @@ def test_cleans_up(lab):
     """After the experiment, everything is as it was"""
     run = lab.experiment(FILE, on="no-timeout")
     if run.journal["experiment"].get("rollbacks") and not run.journal["rollbacks"]:
-        lab.hint("There are rollbacks, but they were not run: the probe got no response. Run them always.")
+        lab.hint("There are rollbacks, but they were not run: the probe got no response. Run them always: tick \"Also if a probe gets no response\".")
     elif any(getattr(one.scope, "duration", None) for one in lab.events("fault.arm")):
         lab.hint("A duration ends the fault only later, and customers suffer until then. Keep it, and clear the fault in the rollbacks as well.")
     left = still_active(lab)
@@ -64,8 +69,14 @@ def test_orders_is_fixed(lab):
     """Your own orders service responds in time when payments is slow"""
     with lab.fault("latency", latency=3000, from_="orders", to="payments"):
         response = lab.get(ORDER)
+    if response.status == 500:
+        lab.hint("`asyncio.timeout` raises Python's own `TimeoutError`. Catch it outside the `async with`, and return `None`.")
+    elif BUDGET < response.elapsed < 1.5:
+        lab.hint("Orders needs some of its second for its own work and for the way back. Give payments only 0.8 s.")
     assert response.status == 200, f"payments was slow, and orders returned {response.status}, expected 200"
-    assert response.elapsed <= BUDGET, f"payments was slow, and orders took {response.elapsed:.1f} s to respond, expected at most {BUDGET:.0f} s"
+    assert response.elapsed <= BUDGET, f"payments was slow, and orders took {response.elapsed:.3f} s to respond, expected at most {BUDGET:.0f} s"
+    lab.hint("Let `payment_of` return `None` if payments is late. Then `show_order` tells the caller that the payment is missing.")
+    assert response.json() == DEGRADED, f"payments was slow, and GET /orders/o-1 returned {response.text}, expected {DEGRADED}"
     with lab.fault("latency", latency=300, from_="orders", to="payments"):
         response = lab.get(ORDER)
     lab.hint("The `timeout` of HTTPX2 begins again for each step, such as connecting and reading. Put `asyncio.timeout(0.8)` around the whole call.")
@@ -79,7 +90,7 @@ def test_orders_is_fixed(lab):
     assert response.status == 200 and response.json() == FULL, f"payments took 0.5 s, and GET /orders/o-1 returned {response.text or response.error}, expected {FULL}"
     with lab.fault("http_abort", httpStatus=503, percentage=100, path="/payments", to="payments"):
         response = lab.get(ORDER)
-    lab.hint("Payments can also respond with an error. Keep `raise_for_status`: it makes an error response an exception, like a timeout.")
+    lab.hint("Payments can also respond with an error. Keep `raise_for_status`, and catch both exceptions: `except (TimeoutError, httpx2.HTTPError):`.")
     assert response.status == 200 and response.json()["degraded"] is True, f"payments returned 503, and GET /orders/o-1 got {response.status} {response.text}, expected 200 and a degraded order"
 
 
@@ -100,6 +111,11 @@ def why_not(run, lab):
     if responses and responses[-1].t - last > BUDGET:
         return "The order came too late, and the probe accepted it. Say how long a response may take."
     return "The fault is too weak to make orders late. In May, payments took 3 s longer."
+
+
+def accepts_errors(tolerance):
+    """Whether a list or a range of statuses includes a server error."""
+    return isinstance(tolerance, list) and any(isinstance(status, int) and status >= 500 for status in tolerance)
 
 
 def cleared(lab):
