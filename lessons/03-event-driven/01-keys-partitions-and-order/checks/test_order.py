@@ -22,6 +22,14 @@ WAIT = (
     "The events were in one partition and in the right order, but tracking passed them on out of order: several updates were in progress at once, "
     "and the network does not keep requests in order. Await each update before you read the next message."
 )
+PATIENT = (
+    "Tracking stopped waiting for a slow update and sent the next one. The slow update was still on its way, so it arrived last. "
+    "Await each update until the board has responded."
+)
+NO_KEY = (
+    "Pass the order's id as the key, and let the client choose the partition: `send_and_wait(TOPIC, value, key=...)`, in bytes. "
+    "A partition that you work out yourself ties your code to the number of partitions."
+)
 ONE_KEY = (
     "Only the events of one order have to stay in order. With one key (or one partition) for everything, there is a single queue, and the second "
     "consumer has nothing to do. Use the order's id as the key, and three partitions."
@@ -49,13 +57,24 @@ def test_shows_every_order(lab):
 @pytest.mark.points(5)
 def test_keeps_the_order(lab):
     """When one consumer has a slow link to the board, no order goes backwards"""
-    lab.arm("latency", **FAR)
+    far = lab.arm("latency", **FAR)
     place(lab, 12)
     told = wait_for_board(lab, 12)
     wrong = next((order for order in told if told[order] != LIFE), None)
     if wrong is not None:
         lab.hint(why(lab, wrong, told[wrong]))
     assert wrong is None, f"{wrong} was placed, paid and shipped, but the board received {', '.join(told[wrong])}, in this order{where(lab, wrong)}"
+    far.clear()
+    # The board closes a connection that was idle for 5 s. That must not happen while an update is held back.
+    lab.sleep(3)
+    # Only the first update is slow, and it stays below the 5 s after which HTTPX gives up.
+    with lab.fault("http_delay", fixedDelay=3000, to="board"):
+        place(lab, 1, first=12)
+        lab.sleep(0.5)
+    lab.sleep(4)
+    statuses = lab.get(f"{BOARD}/o-12").json().get("told", [])
+    lab.hint(PATIENT)
+    assert statuses == LIFE, f"the first update of o-12 took 3 s, and the board received {', '.join(statuses) or 'nothing'}, expected {', '.join(LIFE)}"
 
 
 @pytest.mark.points(3)
@@ -99,6 +118,8 @@ def test_after_a_restart(lab):
     for order in names:
         before, after = partitions(lab, order)
         assert before == after, f"{order} was placed in partition {before}, then orders restarted, and {order} was paid in partition {after}, expected the same partition"
+    lab.hint(NO_KEY)
+    assert all(keys), "orders published events without a key, expected a key for each event"
 
 
 @pytest.mark.points(3)
