@@ -27,6 +27,14 @@ DROPPED = (
     "An event that cannot be counted yet is not done. Retry it after a pause, however often it takes, and whether prices returned an error or "
     "nothing at all: `httpx2.HTTPError` covers both. Do not commit the event, and do not read on, until it has worked."
 )
+UNCOMMITTED = (
+    "Billing did the work, but did not tell Kafka, so it would read everything again after each restart. Call `await consumer.commit()` "
+    "once the work is in the database. Without `await`, the call does nothing."
+)
+EARLY = (
+    "A crash would now lose the event that waits. Switch off automatic commits (enable_auto_commit=False). If you read with `getmany`, "
+    "commit after the whole batch: `commit()` covers every message that you have received."
+)
 PAUSE = "A service that fails needs time to recover. Wait a second before you retry."
 AWAIT = "time.sleep stops everything that billing does. `await asyncio.sleep(1)` only stops the task that reads the topic."
 
@@ -41,6 +49,9 @@ def test_counts(lab):
     settle(lab)
     expect_owed(lab, "c-1", 3 * TEAPOT, "three teapots were ordered, in two orders")
     expect_owed(lab, "c-2", 12, "one cup was ordered")
+    waiting = lab.lag("kafka", GROUP, TOPIC)
+    lab.hint(UNCOMMITTED)
+    assert waiting == 0, f"billing has counted three events, but after 12 s it has not committed {waiting} of them, expected a commit for all"
 
 
 @pytest.mark.points(3)
@@ -111,24 +122,36 @@ def test_two_events_of_one_order(lab):
 @pytest.mark.hint(DROPPED)
 def test_prices_fail(lab):
     """When prices fails for a while, orders wait and are counted afterwards"""
-    with lab.fault("http_abort", httpStatus=503, to="prices"):
-        publish(lab, event("e-1"))
-        publish(lab, event("e-2", item="cup"))
+    with lab.fault("http_abort", httpStatus=503, path="/prices/cup", to="prices"):
+        # They share a partition. The first three work, so a consumer that reads batches gets the cup together with a teapot.
+        for number, item in enumerate(["teapot", "teapot", "teapot", "cup", "teapot"]):
+            lab.publish("kafka", TOPIC, json=event(f"e-{number}", item=item), partition=0)
+            # The first message creates the topic. Without a pause, the others could overtake it.
+            lab.sleep(0.005)
         lab.sleep(0.5)
-        asked = len(lab.events("http.request", from_="billing", to="prices"))
+        asked = sum("cup" in request.path for request in lab.events("http.request", from_="billing", to="prices"))
         lab.hint(PAUSE)
         assert asked <= 5, f"prices returned 503, and billing asked it {asked} times within 0.5 s, expected a pause of about 1 s between two attempts"
         slowest = max(response.elapsed for response in lab.load(f"{ACCOUNTS}/c-1", every=0.2, for_=1))
         lab.hint(AWAIT)
         assert slowest <= 0.5, f"while billing was waiting for its next attempt, GET /accounts/c-1 took {slowest:.2f} s, expected at most 0.5 s"
         lab.sleep(18)
+        when = "three teapots, a cup and a fourth teapot were ordered, and prices has returned 503 for the cup for 20 s"
+        owed, waiting = owed_by(lab, "c-1"), lab.lag("kafka", GROUP, TOPIC)
+        lab.hint(DROPPED)
+        assert owed <= 3 * TEAPOT, f"{when}: c-1 owes {owed}, expected {3 * TEAPOT}, because the fourth teapot waits behind the cup"
+        lab.hint(EARLY)
+        assert waiting >= 2, f"{when}: billing has committed {5 - waiting} of the 5 events, expected at most 3"
+    # HTTPX gives up after 5 s.
+    with lab.fault("http_delay", fixedDelay=10_000, to="prices"):
+        lab.sleep(7)
         lab.crash("prices")
     lab.sleep(20)
     lab.restart("prices")
     lab.wait_ready("prices")
     settle(lab, within=40)
     lab.hint(DROPPED)
-    expect_owed(lab, "c-1", TEAPOT + 12, "prices returned 503 for 20 s, was gone for another 20 s, and then recovered")
+    expect_owed(lab, "c-1", 4 * TEAPOT + 12, "prices returned 503 for 20 s, did not respond for 7 s, was gone for 20 s, and then recovered")
 
 
 def event(event_id, customer="c-1", item="teapot", pieces=1, order=None):

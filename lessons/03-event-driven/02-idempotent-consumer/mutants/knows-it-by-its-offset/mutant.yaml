@@ -1,2 +1,2 @@
-fails: [test_counts, test_killed_anywhere, test_read_again, test_published_twice, test_prices_fail]
+fails: [test_counts, test_killed_anywhere, test_read_again, test_published_twice]
 hint: "Each event adds"

@@ -1,0 +1,3 @@
+# Never commits, because the call is not awaited.
+fails: [test_counts]
+hint: did not tell Kafka
