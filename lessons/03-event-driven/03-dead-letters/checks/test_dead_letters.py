@@ -7,6 +7,8 @@ import pytest
 ATTEMPTS = 4
 # No JSON, no address, no object.
 POISON = ["no json at all", '{"order": "o-7"}', '["o-8"]']
+# `json.loads` takes these bytes for UTF-16, and cannot decode them.
+BINARY = "\x00\x01\x02\x03\x04"
 # What a client sends with a message by itself. The log lists it among the headers.
 PROPERTIES = {"delivery_mode", "priority", "content_type", "message_id"}
 POST = "http://post:8003"
@@ -20,6 +22,7 @@ NO_ORDER = (
     "A message can be JSON and still be no order: one has no address, and another is a list. Reading those raises other errors than invalid JSON. "
     "Catch `KeyError` and `TypeError` as well."
 )
+NO_TEXT = "If the bytes are no text, `json.loads` raises `UnicodeDecodeError`. Catch `ValueError`, which covers that and invalid JSON."
 DROPPED = "The message is gone for good: acknowledging a message that was not handled drops it. Publish it to `mails.dead` first, then acknowledge it."
 WAITING = (
     "The message waited inside mailer, and all those behind it had to wait as well. Let it wait in a queue: reject it (requeue=False) into `mails.retry`, "
@@ -54,6 +57,12 @@ def test_poison(lab):
     expect_sent(lab, [1], "a mail was queued behind three messages that cannot be read")
     lab.hint(DROPPED)
     expect_dead(lab, 3, "three messages could not be read")
+    lab.publish("rabbitmq", "mails", BINARY)
+    publish(lab, 2)
+    lab.sleep(0.5)
+    lab.hint(NO_TEXT)
+    expect_sent(lab, [1, 2], "a second mail was queued behind a message with binary data")
+    expect_dead(lab, 4, "a fourth message contained binary data")
 
 
 @pytest.mark.points(3)
@@ -102,6 +111,11 @@ def test_gives_up(lab):
     assert made == ATTEMPTS, f"post returned 503 every time, and mailer made {made} attempts within 20 s, expected {ATTEMPTS}"
     lab.hint(DROPPED)
     expect_dead(lab, 1, "a mail failed four times")
+    with lab.fault("down", from_="mailer", to="post"):
+        publish(lab, 2)
+        lab.wait(lambda: dead(lab) > 1, within=20, every=1)
+    lab.hint("An attempt without a response counts, too. Stop after four attempts, whichever way they failed.")
+    expect_dead(lab, 2, "one mail failed four times, and then post refused connections for 20 s while mailer tried to send a second one")
 
 
 @pytest.mark.points(2)
@@ -147,10 +161,14 @@ def test_replay(lab):
     expect_dead(lab, 2, "two mails failed four times each")
     mood(lab, 1, times=0)
     mood(lab, 2, status=503, times=1)
+    since = len(attempts(lab, None))
     response = lab.post(REPLAY)
     assert response.status == 200, f"POST /dead/replay got {described(response)}, expected 200"
     lab.sleep(5)
-    lab.hint(FRESH)
+    if len(attempts(lab, None)) > since:
+        lab.hint(FRESH)
+    else:
+        lab.hint("The replay did not bring any message back to `mails`. Declare `mails.dead` again in each request: its `message_count` is from the moment of the declaration.")
     expect_sent(lab, [1, 2], "two dead letters were replayed 5 s ago, and post refused one of them only once")
     expect_dead(lab, 0, "both were replayed and sent")
     lab.publish("rabbitmq", "mails", "no json at all")

@@ -1,0 +1,3 @@
+# Gives up after four error responses, but retries forever if there is no response.
+fails: [test_gives_up]
+hint: without a response counts
