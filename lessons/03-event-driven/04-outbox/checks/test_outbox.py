@@ -32,7 +32,11 @@ REPEATS = (
     "An event that Kafka has confirmed is done. Delete it from the outbox (or mark it), otherwise it is sent again. And let only the relay send events: "
     "if the endpoint sends them as well, each one is sent twice."
 )
-OLDEST = "The relay publishes the oldest event first. Read the outbox in the order of its numbers: `order_by(Outbox.number)`."
+OLDEST = (
+    "The relay publishes the oldest event first. Read the outbox in the order of its numbers: `order_by(Outbox.number)`. If an event fails, end the round, "
+    "so that no later event overtakes it."
+)
+KEY = "The key keeps the events of one order in one partition. Store it in the outbox, and let the relay pass it on: `key=entry.key.encode()`."
 OTHERS = "Some events were deleted before they were sent, because they arrived while others were being sent. Delete by number, and only the events that were confirmed."
 
 
@@ -46,6 +50,12 @@ def test_ships_each_order(lab):
     lab.sleep(2)
     packed = [parcel["order"] for parcel in parcels(lab)]
     assert sorted(packed) == [f"o-{n}" for n in range(5)], f"five orders were placed, the last one 2 s ago, and these are packed: {', '.join(packed) or 'none'}, expected each of them once"
+    # The second order comes right after a round of the relay, so it waits for a whole pause.
+    for order in ("o-5", "o-6"):
+        before = len(lab.messages("kafka", TOPIC))
+        expect_placed(place(lab, order))
+        sent = lab.wait(lambda: len(lab.messages("kafka", TOPIC)) > before, within=0.7)
+        assert sent, f"{order} was placed 0.7 s ago, and its event is not in the topic, expected the relay to look every 0.1 s"
 
 
 @pytest.mark.points(1)
@@ -75,6 +85,10 @@ def test_killed_anywhere(lab):
         lab.hint(INVENTED if not stored else LOST if count == 0 else NEW_ID)
         assert stored or response.status != 201, f"{order} got a 201, {point}, and after the restart there was no such order"
         assert count == stored, f"{order} was placed, {point}; after the restart the order was {'' if stored else 'not '}there, and {count} parcels were packed for it, expected {stored:d}"
+        # A relay that sends everything again in each round gets more steps with each order, so this loop would not end.
+        copies = sum(json.loads(event.body.text)["order"] == order for event in lab.messages("kafka", TOPIC))
+        lab.hint(REPEATS)
+        assert copies <= 4, f"{order} was placed, {point}, and its event is in the topic {copies} times, expected once, or twice after a crash"
 
 
 @pytest.mark.points(3)
@@ -129,6 +143,10 @@ def test_tells_once(lab):
     lab.sleep(10)
     sent = len(lab.messages("kafka", TOPIC))
     assert sent == 3, f"three orders were placed and nothing failed, but 10 s later there were {sent} events in the topic, expected 3"
+    lab.hint(KEY)
+    for event in lab.messages("kafka", TOPIC):
+        order = json.loads(event.body.text)["order"]
+        assert event.key == order, f"the event of {order} has {f'the key {event.key}' if event.key else 'no key'}, expected the key {order}"
 
 
 @pytest.mark.points(2)

@@ -16,7 +16,7 @@ from sqlmodel import Field, Session, SQLModel, create_engine, select
 
 TOPIC = "orders"
 # Seconds between two looks at the outbox.
-PAUSE = 5
+PAUSE = 0.1
 
 
 class NewOrder(SQLModel):
@@ -122,4 +122,3 @@ def find_all() -> list[Outbox]:
 def delete(entry: Outbox) -> None:
     with Session(engine) as session:
         session.delete(entry)
-        session.commit()
