@@ -35,7 +35,7 @@ def test_connections(lab):
         responses = lab.burst(f"{PRODUCTS}/cup", times=5)
     failed = [response for response in responses if not response.ok]
     assert not failed, f"5 customers came at once, and one of them got {described(failed[0])}, expected 200"
-    lab.hint("The customers had to wait for each other. Use an `httpx2.AsyncClient`, and `await` its response. Then orders can serve others while it waits.")
+    lab.hint("The customers had to wait for each other. Use an `httpx2.AsyncClient`, and `await` its response. Then orders can serve others while it waits. Let the client open several connections, because each carries one request at a time.")
     slowest = max(response.elapsed for response in responses)
     assert slowest <= 0.7, f"stock was far away, 5 customers came at once, and the last one waited {slowest:.1f} s, expected about 0.4 s"
 
@@ -45,6 +45,11 @@ def test_connections(lab):
 def test_unknown_item(lab):
     """An item that the shop does not sell gets a 404"""
     response = lab.get(f"{PRODUCTS}/elephant")
+    if response.status in (502, 503):
+        lab.hint(
+            "Look at `response.status_code` before you call `raise_for_status()`, and return a 404 if it is 404. "
+            "Catch only `httpx2.HTTPError`: `except Exception` also catches your own `HTTPException`."
+        )
     assert response.status == 404, f"the shop does not sell elephants, and GET /products/elephant got {described(response)}, expected 404"
 
 
@@ -80,6 +85,8 @@ def expect_available(lab, item, available, when):
     response = lab.get(f"{PRODUCTS}/{item}")
     if response.status == 500 and "closed" in "".join(lab.logs("orders")):
         lab.hint("The client has been closed, so it cannot send any more. `async with` closes it at the end of its block: use that for the lifetime of the whole app, or not at all.")
+    elif response.status == 404 and not available:
+        lab.hint("The shop sells this item, but none is left. Return a 200, with `available` set to `False`. Return a 404 only if stock does.")
     good = response.status == 200 and response.json() == {"item": item, "available": available}
     expected = {"item": item, "available": available}
     assert good, f"{when}GET /products/{item} got {described(response)}, expected {expected}"
