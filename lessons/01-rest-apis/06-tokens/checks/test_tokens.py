@@ -43,6 +43,9 @@ def test_other_orders(lab):
     lab.hint("Everybody can write the header X-Customer. Take the name only from the token.")
     lie = lab.get(f"{ORDERS}/o-1", headers={"Authorization": f"Bearer {signed('ben')}", "X-Customer": "mia"})
     assert lie.status in (403, 404), f"o-1 is Mia's, and Ben asked for it with his token and `X-Customer: mia`, and got {described(lie)}, expected 404"
+    lie = lab.post(ORDERS, json={"item": "cup", "address": "1 Long Road"}, headers={"Authorization": f"Bearer {signed('ben')}", "X-Customer": "mia"})
+    good = not lie.ok or lie.json().get("customer") != "mia"
+    assert good, f"Ben ordered a cup with his token and `X-Customer: mia`, and got {described(lie)}: he can order in Mia's name"
     lab.hint("Compare the two names with `!=`. With `in`, a part of the name is enough.")
     similar = ask(lab, "GET", "/o-1", signed("mi"))
     assert similar.status in (403, 404), f"o-1 is Mia's, and a customer called mi asked for it and got {described(similar)}, expected 404"
