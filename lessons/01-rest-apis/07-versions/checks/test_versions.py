@@ -41,6 +41,10 @@ def test_old_app(lab):
     refused = lab.post(f"{ORDERS}/orders", json={"item": "elephant"})
     assert refused.status == 422, f"the shop does not sell elephants, and POST /orders for one got {described(refused)}, expected 422"
 
+    lab.hint("Give the old request a model in which `item` is required. FastAPI then returns a 422 if it is missing.")
+    empty = lab.post(f"{ORDERS}/orders", json={})
+    assert empty.status == 422, f"POST /orders without an item got {described(empty)}, expected 422"
+
 
 @pytest.mark.points(3)
 @pytest.mark.hint("The old app sends only the item. So its version of the request needs a model without `phone`.")
@@ -61,6 +65,12 @@ def test_new_app(lab):
         screen = lab.get(f"{NEW}/screens/{order}")
         expected = f"Order {order}: {item}, {price} EUR"
         assert screen.status == 200 and screen.json() == expected, f"the new app shows {described(screen)}, expected {expected!r}"
+
+    lab.hint("Change only the path when you move the endpoint. `POST /v2/orders` keeps its `status_code=201`, and returns the order in the new form.")
+    placed = lab.post(f"{ORDERS}/v2/orders", json={"item": "cup", "phone": "555-0100"})
+    price = placed.json().get("price") if placed.status == 201 else None
+    good = isinstance(price, dict) and price.get("amount") == 1250
+    assert good, f"POST /v2/orders for a cup got {described(placed)}, expected 201 and a price with the amount 1250"
 
 
 @pytest.mark.points(3)
