@@ -14,7 +14,7 @@ def test_passes_here(lab):
 
 
 @pytest.mark.points(4)
-@pytest.mark.hint("This service does all that its callers can rely on, and does the rest in its own way. Only check what is promised, not how an ID looks or what a message says.")
+@pytest.mark.hint("This service does all that its callers can rely on, and does the rest in its own way. Only check what is promised, not how an ID looks or what a message says. Import only `create_app` from `main`.")
 def test_accepts_correct_services(lab):
     """Your tests pass for correct services that somebody else has written"""
     for service in CORRECT:
@@ -22,10 +22,10 @@ def test_accepts_correct_services(lab):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint("How much are three cups? For a single cup, a wrong calculation can give the right total.")
+@pytest.mark.hint("How much are three cups? Compare the total with exactly this amount. For a single cup, a wrong calculation can give the right total.")
 def test_notices_wrong_totals(lab):
     """Your tests notice when a customer pays too little"""
-    lab.run_tests(TESTS, on="charges-for-one").must_fail(correct=CORRECT)
+    lab.run_tests(TESTS, on="charges-too-little").must_fail(correct=CORRECT)
 
 
 @pytest.mark.points(2)

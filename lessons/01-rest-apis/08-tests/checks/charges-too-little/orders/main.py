@@ -40,7 +40,7 @@ def create_app() -> FastAPI:
             "id": f"o-{next(numbers)}",
             "item": new.item,
             "quantity": new.quantity,
-            "total": PRICES[new.item],
+            "total": PRICES[new.item] * max(1, new.quantity - 1),
         }
         orders[order["id"]] = order
         return order
