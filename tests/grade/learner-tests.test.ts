@@ -126,3 +126,20 @@ def test_both(lab):
   expect(paths).toContain('/orders/o-1')
   expect(paths).not.toContain('/orders/o-9')
 })
+
+const AS_A_CLASS = `import unittest
+${CLIENT}
+class Orders(unittest.TestCase):
+    def test_no_such_order(self):
+        self.assertEqual(client.get("/orders/o-9").status_code, 404)
+`
+
+it('[G17] tests in a unittest.TestCase count like others', async () => {
+  expect(await told(AS_A_CLASS)).toEqual({ 'test_accepts[in-short]': 'passed', 'test_accepts[with-a-reason]': 'passed', test_notices: 'passed' })
+})
+
+it('a check in a unittest.TestCase is refused if it would run on only one of its seeds', async () => {
+  const checks = 'import unittest, pytest\n\nclass Checks(unittest.TestCase):\n    @pytest.mark.seeds(1, 2)\n    def test_it(self): pass\n'
+  expect((await grade(ONE, { 'checks/test_it.py': checks })).error)
+    .toContain('checks/test_it.py:4: a test in a unittest.TestCase cannot run on several seeds. Write it as a function: def test_it(lab)')
+})

@@ -1,5 +1,6 @@
 """The name of a check, its points and its seeds, taken from its function and markers."""
 
+import os
 import re
 
 import pytest
@@ -12,17 +13,23 @@ MARKERS = (
 )
 
 
-def seeds_of(definition, default):
+def seeds_of(definition):
     marker = definition.get_closest_marker('seeds')
     if marker is None:
-        return default
+        return [int(seed) for seed in os.environ.get('FAULTLINE_SEEDS', '1').split(',')]
     if not marker.args or any(type(seed) is not int for seed in marker.args):
         _wrong(definition, f'seeds{marker.args!r} must name whole numbers, such as seeds(1, 2, 3)')
     return list(dict.fromkeys(marker.args))
 
 
 def seed_of(item):
-    return item.callspec.params['lab_seed']
+    if hasattr(item, 'callspec'):
+        return item.callspec.params['lab_seed']
+    # pytest cannot give parameters to the tests of a unittest.TestCase.
+    seed, *others = seeds_of(item)
+    if others:
+        raise pytest.UsageError(f'{_place_of(item)}: a test in a unittest.TestCase cannot run on several seeds. Write it as a function: def {item.name}(lab)')
+    return seed
 
 
 def id_of(item):
@@ -34,7 +41,7 @@ def id_of(item):
 
 def _case_of(item):
     """Returns a parametrized check's values from the brackets in its name; none if it is the only one."""
-    return [part for part in item.callspec._idlist if not part.startswith('seed=')]
+    return [part for part in item.callspec._idlist if not part.startswith('seed=')] if hasattr(item, 'callspec') else []
 
 
 def title_of(item):
@@ -77,6 +84,10 @@ def describe(item):
 
 
 def _wrong(item, message):
+    raise pytest.UsageError(f'{_place_of(item)}: @pytest.mark.{message}')
+
+
+def _place_of(item):
     function = getattr(item, 'function', None) or item.obj
     path = '/'.join(item.path.relative_to(item.config.rootpath).parts)
-    raise pytest.UsageError(f'{path}:{function.__code__.co_firstlineno}: @pytest.mark.{message}')
+    return f'{path}:{function.__code__.co_firstlineno}'

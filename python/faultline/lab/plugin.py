@@ -30,8 +30,7 @@ def pytest_configure(config):
 
 
 def pytest_generate_tests(metafunc):
-    default = [int(seed) for seed in os.environ.get('FAULTLINE_SEEDS', '1').split(',')]
-    seeds = checks.seeds_of(metafunc.definition, default)
+    seeds = checks.seeds_of(metafunc.definition)
     metafunc.parametrize('lab_seed', seeds, indirect=True, ids=[f'seed={seed}' for seed in seeds])
 
 
@@ -84,7 +83,7 @@ def _run_shared(session):
 @pytest.fixture(autouse=True)
 def lab_seed(request):
     """Returns the seed of this run of the check."""
-    return request.param
+    return checks.seed_of(request.node)
 
 
 @pytest.fixture
