@@ -103,6 +103,12 @@ describe('faultline check', () => {
     expect(words).toEqual(['01-hello', '02-hello', '03-hello'].flatMap((name) => [name, 'starter', 'solution', 'mutant']))
   })
 
+  it('ends at the first lesson for which an option is wrong, although later ones have begun', async () => {
+    const { code, stdout, stderr } = await faultline(inCourse(lesson(), lesson(), lesson(), lesson(), lesson()), 'check', '--jobs', '2', '--mutant', 'nobody')
+    expect([code, stderr]).toEqual([2, 'faultline: 01-part/01-hello has no mutant "nobody". It has: created\n'])
+    expect(stdout.match(/0\d-hello/g)).toEqual(['01-hello'])
+  })
+
   it('names the file of a broken lab as it lies in the lesson', async () => {
     const broken = 'services:\n  greeter:\n    build: ./greeter\n    comand: x\n'
     const { code, stdout } = await faultline(inCourse(lesson({ 'mutants/created/compose.yaml': broken }), lesson({ 'solution/compose.yaml': broken })), 'check', '--jobs', '1')

@@ -67,16 +67,17 @@ type InTurn = (print: () => void) => void
 /** Each sandbox has a lesson of its own, and one more lesson waits for the first sandbox that is free. */
 async function checkAll(dirs: string[], options: CheckCommand, workers: Workers): Promise<LessonReport[]> {
   let reports = Promise.resolve<LessonReport[]>([])
-  const unfinished = new Set<Promise<unknown>>()
+  const unfinished = new Set<Promise<LessonReport>>()
   for (const dir of dirs) {
     const before = reports
-    let printed: Promise<unknown> = before.catch(() => {})
+    // After an error that ends the command, this lesson's turn never comes.
+    let printed: Promise<unknown> = before.catch(() => new Promise(() => {}))
     const report = checkOne(dir, options, workers, (print) => { if (!options.json) printed = printed.then(print) })
-    reports = Promise.all([before, report]).then(([earlier, one]) => printed.then(() => [...earlier, one]))
-    const finished: Promise<unknown> = report.then(() => unfinished.delete(finished), () => {})
-    unfinished.add(finished)
-    // `reports` fails as soon as any lesson does.
-    if (unfinished.size > workers.count) await Promise.race([reports, ...unfinished])
+    reports = before.then((earlier) => report.then((one) => printed.then(() => [...earlier, one])))
+    unfinished.add(report)
+    // A report that has failed stays, so that it ends the loop. `reports` then has the error of the first lesson that failed.
+    report.then(() => unfinished.delete(report), () => {})
+    if (unfinished.size > workers.count) await Promise.race([reports, ...unfinished]).catch(() => reports)
   }
   return reports
 }
