@@ -19,6 +19,7 @@ const READ = [
   'python/authoring',
   'python/native',
   'python/faultline/lab',
+  'lessons',
   'sandbox-templates',
   'src/course/certify',
   'src/cli/author/view.ts',
