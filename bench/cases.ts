@@ -33,6 +33,7 @@ export const CASES: Record<string, () => Promise<Bench>> = {
   'host-size': async () => (await import('./cases/host-size.ts')).bench,
   'sim-kernel': async () => (await import('./cases/sim-kernel.ts')).bench,
   drill: async () => (await import('./cases/drill.ts')).bench,
+  exam: async () => (await import('./cases/exam.ts')).bench,
   lighthouse: async () => (await import('./cases/lighthouse.ts')).bench,
   ...Object.fromEntries(
     ROWS.map(({ name }) => [`limits-${name}`, async () => (await import('./cases/limits.ts')).limitBench(name)]),
@@ -40,7 +41,7 @@ export const CASES: Record<string, () => Promise<Bench>> = {
 }
 
 /** Benchmarks that need a package that set-up does not fetch, or that take longer than all others. */
-const OPTIONAL = new Set(['drill', 'lighthouse', ...LIMITS])
+const OPTIONAL = new Set(['drill', 'exam', 'lighthouse', ...LIMITS])
 
 /** Names that stand for several. */
 export const GROUPS: Record<string, string[]> = {

@@ -11,9 +11,9 @@ import { conditions, FIGURES, recordIn } from './kit/record.ts'
 import { tablesOf } from './kit/table.ts'
 
 /**
- * `npm run bench -- NAME... [--json] [--rounds N] [--as-is] [--write]`: measures our side and the peer in the same run.
- * Without a name, it lists the benchmarks. --as-is uses the existing output of set-up and build, even if it is out of
- * date. --write puts the figures into docs/contributing/BENCHMARKS.md.
+ * `npm run bench -- NAME... [--json] [--rounds N] [--minutes N] [--as-is] [--write]`: measures our side and the peer
+ * in the same run. Without a name, it lists the benchmarks. --as-is uses the existing output of set-up and build, even
+ * if it is out of date. --write puts the figures into docs/contributing/BENCHMARKS.md.
  */
 const SELF = fileURLToPath(import.meta.url)
 
@@ -26,16 +26,20 @@ async function prepare(benches: Bench[]): Promise<void> {
  * Runs a single benchmark in this process. Several run in separate processes, so that none is affected by another's
  * memory.
  */
-async function measure(benches: Bench[], rounds: string | undefined): Promise<{ bench: Bench; line: Line }[]> {
+async function measure(
+  benches: Bench[],
+  { rounds, minutes }: { rounds?: string; minutes?: string },
+): Promise<{ bench: Bench; line: Line }[]> {
   const measured: { bench: Bench; line: Line }[] = []
   for (const bench of benches) {
     process.stderr.write(`${bench.name}: ${bench.measures}\n`)
     if (benches.length === 1) {
-      const line = lineOf(bench, await bench.measure(rounds === undefined ? bench.rounds : Number(rounds)))
+      const length = minutes === undefined ? undefined : Number(minutes)
+      const line = lineOf(bench, await bench.measure(Number(rounds ?? bench.rounds), length))
       measured.push({ bench, line })
       continue
     }
-    const more = rounds === undefined ? [] : ['--rounds', rounds]
+    const more = [...(rounds ? ['--rounds', rounds] : []), ...(minutes ? ['--minutes', minutes] : [])]
     const [printed = 'null'] = await linesOf(SELF, [bench.name, '--json', '--as-is', ...more])
     measured.push({ bench, line: JSON.parse(printed) as Line })
   }
@@ -43,7 +47,7 @@ async function measure(benches: Bench[], rounds: string | undefined): Promise<{ 
 }
 
 async function list(): Promise<void> {
-  console.log('npm run bench -- NAME... [--json] [--rounds N] [--as-is] [--write]\n')
+  console.log('npm run bench -- NAME... [--json] [--rounds N] [--minutes N] [--as-is] [--write]\n')
   for (const [name, load] of Object.entries(CASES)) {
     const bench = await load()
     console.log(
@@ -59,6 +63,7 @@ async function main(): Promise<void> {
     options: {
       json: { type: 'boolean', default: false },
       rounds: { type: 'string' },
+      minutes: { type: 'string' },
       'as-is': { type: 'boolean', default: false },
       write: { type: 'boolean', default: false },
     },
@@ -66,9 +71,11 @@ async function main(): Promise<void> {
   if (positionals.length === 0) return list()
   if (values.rounds !== undefined && !/^[1-9]\d*$/.test(values.rounds))
     throw new Error(`--rounds ${values.rounds}: a number from 1 on`)
+  if (values.minutes !== undefined && !(Number(values.minutes) > 0 && Number(values.minutes) < 120))
+    throw new Error(`--minutes ${values.minutes}: a number above 0 and below 120`)
   const benches = await Promise.all(namesOf(positionals).map((name) => CASES[name]!()))
   if (!values['as-is']) await prepare(benches)
-  const measured = await measure(benches, values.rounds)
+  const measured = await measure(benches, values)
   if (values.json) for (const { line } of measured) console.log(JSON.stringify(line))
   else console.log(tablesOf(measured))
   if (values.write)

@@ -16,7 +16,8 @@ export interface Bench {
   browser: boolean
   /** The benchmark measures what visitors from other machines get. */
   forHosts?: boolean
-  measure(rounds: number): Promise<Rounds>
+  /** `minutes`: the length of a sitting's benchmark, if the command line names one. */
+  measure(rounds: number, minutes?: number): Promise<Rounds>
   /** Formats a separate table for all lines with the same function, if the usual table is not suitable. */
   table?(lines: Line[]): string
 }

@@ -1,0 +1,57 @@
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { chromium, type BrowserContext, type Page } from 'playwright-core'
+import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { serve } from '../../src/cli/site/serve.ts'
+import { DIST } from '../../src/cli/system/paths.ts'
+
+/** Runs `work` with the built site and a Chromium whose profile is on disk, as a candidate's is. */
+export async function withSite<T>(work: (context: BrowserContext, url: string) => Promise<T>): Promise<T> {
+  const server = await serve({ root: DIST, port: 0 })
+  const profile = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-profile-'))
+  const context = await chromium.launchPersistentContext(profile, {
+    executablePath: ensureChromium(),
+    args: CHROMIUM_FLAGS,
+    viewport: { width: 1440, height: 900 },
+    serviceWorkers: 'block',
+  })
+  context.setDefaultTimeout(1_800_000)
+  try {
+    return await work(context, server.url)
+  } finally {
+    await context.close()
+    await server.close()
+    fs.rmSync(profile, { recursive: true, force: true })
+  }
+}
+
+/** Resolves as soon as the clock runs and the candidate can act. */
+export async function running(page: Page): Promise<void> {
+  await page.waitForFunction(
+    () => [...document.querySelectorAll('button')].some((one) => one.textContent === 'Hand in…' && !one.disabled),
+    null,
+    { polling: 100 },
+  )
+}
+
+export interface Usage {
+  /** Memory that processes share counts in part (PSS, so only on Linux). */
+  mb: number
+  /** Processor time so far, in all threads. */
+  seconds: number
+}
+
+/** Measures the two processes of the tab. Chromium's spare process, which is far smaller, belongs to no tab. */
+export async function usageOf(context: BrowserContext): Promise<{ sandbox: Usage; page: Usage }> {
+  const session = await context.browser()!.newBrowserCDPSession()
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo')
+  await session.detach()
+  const mbOf = (id: number): number =>
+    Number(/^Pss:\s+(\d+)/m.exec(fs.readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))![1]) / 1024
+  const [sandbox, page] = processInfo
+    .filter(({ type }) => type === 'renderer')
+    .map(({ id, cpuTime }) => ({ mb: mbOf(id), seconds: cpuTime }))
+    .sort((a, b) => b.mb - a.mb)
+  return { sandbox: sandbox!, page: page! }
+}
