@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { BUILT_IN_LESSONS, readCourse } from '../course/lesson/course.ts'
+import { PREFIX } from '../course/lesson/names.ts'
 import { listFiles } from './system/files.ts'
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url))
@@ -66,23 +68,18 @@ export function sourceDigest(): string {
 export const faultlineVersion = async (): Promise<string> => `${manifest().version}+${sourceDigest()}`
 
 /**
- * [Z9] Such as "7be04a19": a digest of a course's lessons and of its own templates. `courseDir` is the folder that
- * holds lessons/, or lessons/ itself, or the folder of one lesson.
+ * [Z9] Such as "7be04a19": a digest of a course's lessons, the built-in ones that it has chosen, and its own
+ * templates. `courseDir` is the folder that holds lessons/, or lessons/ itself, or the folder of one lesson.
  */
 export async function courseVersion(courseDir: string): Promise<string> {
-  const lessons = lessonsFolder(courseDir)
-  const parts = foldersIn(lessons)
-  const ids = parts
-    .flatMap((part) => foldersIn(path.join(lessons, part)).map((name) => `${part}/${name}`))
-    .filter((id) => fs.existsSync(path.join(lessons, id, 'lesson.md')))
-  const names = ['course.yaml', 'glossary.yaml', ...parts.map((part) => `${part}/module.yaml`), ...ids]
-  return digestOf([...names, '../sandbox-templates'].flatMap((name) => filesAt(lessons, name)))
-}
-
-/** Returns a course's lessons/, given that folder, the one that holds it, or the folder of one lesson. */
-export function lessonsFolder(courseDir: string): string {
-  if (fs.existsSync(path.join(courseDir, 'lesson.md'))) return path.join(courseDir, '..', '..')
-  return fs.existsSync(path.join(courseDir, 'lessons')) ? path.join(courseDir, 'lessons') : courseDir
+  const { folder, lessons, available } = readCourse(courseDir)
+  const modules = available.parts.own.map((part) => `${part}/module.yaml`)
+  const own = ['course.yaml', 'glossary.yaml', ...modules, ...available.lessons.own, '../sandbox-templates']
+  const builtIn = lessons.filter(({ isBuiltIn }) => isBuiltIn).flatMap(({ id }) => filesAt(BUILT_IN_LESSONS, id))
+  return digestOf([
+    ...own.flatMap((name) => filesAt(folder, name)),
+    ...builtIn.map(({ name, file }) => ({ name: PREFIX + name, file })),
+  ])
 }
 
 interface Named {
@@ -100,12 +97,6 @@ function filesAt(root: string, name: string): Named[] {
     file: path.join(place, one),
   }))
 }
-
-const foldersIn = (folder: string): string[] =>
-  fs
-    .readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => name)
 
 function digestOf(files: Named[], more: unknown = null): string {
   const hash = createHash('sha256').update(JSON.stringify(more))

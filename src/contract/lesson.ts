@@ -7,7 +7,7 @@ import type { LessonStep, Prediction } from './steps.ts'
 
 /** A lesson as the page and the grader use it. src/course/lesson makes it from a folder lessons/NN-part/NN-lesson/. */
 export interface Lesson {
-  /** Folder path under lessons/, e.g. 04-resilience/01-timeouts */
+  /** Folder path under lessons/, e.g. 04-resilience/01-timeouts, whichever part a course puts the lesson in. */
   id: string
   part: { id: string; title: string; order: number }
   order: number
@@ -27,6 +27,8 @@ export interface Lesson {
   start: Files
   /** Overlay that passes every check. */
   solution: Files
+  /** [D11] Set in a site without solutions. `solution` still names its files, but they are empty. */
+  hidesSolution?: true
   checks: Record<string, string>
   /** Set for a drill or an exam. Its tasks take the place of a solution and of checks. */
   sitting?: SittingRules
@@ -89,6 +91,12 @@ export interface LoadedLesson {
   wrongRepairs?: WrongRepair[]
   lab: Lab | null
   problems: SourceProblem[]
+  /** Those of the problems that also prevent grading. A mistake in the text does not. */
+  fatal: SourceProblem[]
+  /** For a built-in lesson in another course: that course's lessons/. */
+  chosenBy?: string
+  /** The lessons that the text links to, but that the course leaves out. */
+  unlinked?: string[]
   /** What the lesson's part is about: the text of its first page. */
   opening?: ProseSection[]
   /** The images of the lesson's text, by their paths in its folder. The page finds them under lessons/ID/. */

@@ -5,6 +5,7 @@ const cell = (text: string): string => text.replaceAll('|', '\\|').replaceAll('\
 
 function kindOf(schema: Schema): string {
   if (schema.enum) return schema.enum.map((value) => `\`${String(value)}\``).join(', ')
+  if (schema.items?.anyOf) return 'list of names or entries'
   if (schema.items) return `list of ${schema.items.properties ? 'entries' : `${kindOf(schema.items)}s`}`
   if (schema.$ref)
     return (
@@ -26,8 +27,9 @@ function rows(schema: Schema, before: string): string[] {
         ? ''
         : `\`${JSON.stringify(value.default)}\` by default`
     const byName = typeof value.additionalProperties === 'object' ? value.additionalProperties : undefined
-    const inner = value.items?.properties
-      ? rows(value.items, `${key}[].`)
+    const entry = [value.items, ...(value.items?.anyOf ?? [])].find((one) => one?.properties)
+    const inner = entry
+      ? rows(entry, `${key}[].`)
       : byName?.properties
         ? rows(byName, `${key}.NAME.`)
         : rows(value, `${key}.`)

@@ -3,12 +3,13 @@ import path from 'node:path'
 import type { Plugin } from 'vite'
 import { bytesOf } from '../../src/contract/files.ts'
 import type { SourceProblem } from '../../src/contract/lab.ts'
-import type { LoadedLesson } from '../../src/contract/lesson.ts'
 import type { SiteVersions } from '../../src/contract/sitting.ts'
+import type { Course } from '../../src/course/lesson/course.ts'
+import type { CourseText } from '../../src/course/lesson/course-text.ts'
+import type { LessonOnDisk } from '../../src/course/lesson/load.ts'
 import { cardOf, jsonModule, lessonModule } from '../../src/course/lesson/page-modules.ts'
 import { withLook } from '../../src/cli/site/branding.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
-import { courseText, type CourseText } from './course-text.ts'
 import { own } from './own.ts'
 
 /**
@@ -24,14 +25,12 @@ const LESSON = 'virtual:lesson/'
 /** `root`: the folder that contains lessons/ and sandbox-templates/. */
 export function lessons(root = ROOT): Plugin {
   const watched = [path.join(root, 'lessons'), path.join(root, 'sandbox-templates')]
-  let loading: Promise<LoadedLesson[]> | undefined
-  const loaded = (): Promise<LoadedLesson[]> => (loading ??= readLessons(root))
+  let loading: Promise<LessonOnDisk[]> | undefined
+  const loaded = (): Promise<LessonOnDisk[]> => (loading ??= readLessons(root))
   let reading: Promise<CourseText> | undefined
   const text = (): Promise<CourseText> => (reading ??= loaded().then((all) => courseText(root, all)))
   /** Ignores the problems of course.yaml, because each lesson reports them. */
-  const about = async () =>
-    (await (await own<typeof import('../../src/course/lesson/load.ts')>('course/lesson/load.ts')).loadCourse(root))
-      .course
+  const about = async () => (await courseAt(root)).settings
   let serving = false
   return {
     name: 'faultline:lessons',
@@ -64,7 +63,7 @@ export function lessons(root = ROOT): Plugin {
             for (const [file, content] of Object.entries(images))
               this.emitFile({ type: 'asset', fileName: `lessons/${lesson.id}/${file}`, source: bytesOf(content) })
         if (problems.length > 0) this.warn(`The lessons have problems:\n${problems.join('\n')}`)
-        return indexModule(root, all, (await about()).summary ?? '', await versionsOf(root, all))
+        return indexModule(all, (await about()).summary ?? '', await versionsOf(root, all))
       }
       const found = all.find((one) => one.lesson.id === id.slice(LESSON.length + 1))
       if (!found) this.error(`There is no lesson ${id.slice(LESSON.length + 1)}`)
@@ -90,10 +89,19 @@ export function lessons(root = ROOT): Plugin {
   }
 }
 
-export const readLessons = async (root: string): Promise<LoadedLesson[]> =>
+export const readLessons = async (root: string): Promise<LessonOnDisk[]> =>
   (await own<typeof import('../../src/course/lesson/load.ts')>('course/lesson/load.ts')).loadLessons(root)
 
-async function versionsOf(root: string, all: LoadedLesson[]): Promise<SiteVersions> {
+const courseAt = async (root: string): Promise<Course> =>
+  (await own<typeof import('../../src/course/lesson/course.ts')>('course/lesson/course.ts')).readCourse(root)
+
+async function courseText(root: string, all: LessonOnDisk[]): Promise<CourseText> {
+  const { textOfCourse } =
+    await own<typeof import('../../src/course/lesson/course-text.ts')>('course/lesson/course-text.ts')
+  return textOfCourse(await courseAt(root), all)
+}
+
+async function versionsOf(root: string, all: LessonOnDisk[]): Promise<SiteVersions> {
   const { siteVersions } = await own<typeof import('../../src/cli/editions/course.ts')>('cli/editions/course.ts')
   return siteVersions(
     root,
@@ -104,12 +112,12 @@ async function versionsOf(root: string, all: LoadedLesson[]): Promise<SiteVersio
 const describe = (folder: string, problem: SourceProblem): string =>
   `  ${path.posix.join('lessons', folder, problem.file)}:${problem.line}: ${problem.key === '' ? '' : `${problem.key}: `}${problem.message}. ${problem.help}`
 
-function indexModule(root: string, all: LoadedLesson[], summary: string, versions: SiteVersions): string {
+function indexModule(all: LessonOnDisk[], summary: string, versions: SiteVersions): string {
   const chunks = all.map(
     ({ lesson }) => `  ${JSON.stringify(lesson.id)}: () => import(${JSON.stringify(LESSON + lesson.id)}),`,
   )
   const worlds = all
-    .map(({ lesson }) => [lesson.id, path.join(root, 'lessons', lesson.id, 'world.ts')] as const)
+    .map(({ lesson, folder }) => [lesson.id, path.resolve(folder, 'world.ts')] as const)
     .filter(([, file]) => fs.existsSync(file))
   return `
 export const summary = ${JSON.stringify(summary)}

@@ -45,5 +45,5 @@ async function packagesOf(root: string): Promise<{ list: SitePackage[]; packages
   const { packagesOfCourse } = await own<typeof import('../../src/cli/packages/course-packages.ts')>(
     'cli/packages/course-packages.ts',
   )
-  return packagesOfCourse(root, await readLessons(root))
+  return packagesOfCourse(await readLessons(root))
 }

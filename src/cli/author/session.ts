@@ -1,12 +1,12 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import type { LoadedLesson } from '../../contract/lesson.ts'
-import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
+import { loadLesson, loadWorld, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { checkLesson, type LessonReport } from '../check/check-lesson.ts'
 import type { RunChecks } from '../check/run-checks.ts'
 import type { Workers } from '../check/workers.ts'
 import { problemText, UsageError } from '../errors.ts'
+import type { LessonPlace } from '../find-lessons.ts'
 import { siteCourse, type SiteCourse } from '../site/course.ts'
 import { CheckMemory } from './check-cache.ts'
 import { withReport, withVariant, type AuthorState } from './state.ts'
@@ -14,6 +14,7 @@ import { withReport, withVariant, type AuthorState } from './state.ts'
 /** A lesson while its author writes it. Each change is read and shown, and runs the checks that it can affect. */
 export class AuthorSession {
   readonly #dir: string
+  readonly #chosenBy: string | undefined
   readonly #workers: Workers
   readonly #tell: (state: AuthorState) => void
   readonly #memory = new CheckMemory()
@@ -32,8 +33,9 @@ export class AuthorSession {
   /** The course as the page shows it. A lesson with mistakes keeps its last valid version. */
   course: SiteCourse | null = null
 
-  constructor(dir: string, workers: Workers, tell: (state: AuthorState) => void) {
-    this.#dir = dir
+  constructor({ folder, chosenBy }: LessonPlace, workers: Workers, tell: (state: AuthorState) => void) {
+    this.#dir = folder
+    this.#chosenBy = chosenBy
     this.#workers = workers
     this.#tell = tell
   }
@@ -49,7 +51,7 @@ export class AuthorSession {
     }
     const before = this.#memory.ran
     try {
-      const loaded = await loadLesson(this.#dir)
+      const loaded = await loadLesson(this.#dir, this.#chosenBy)
       if (!isCurrent()) return
       await this.#show(loaded)
       set({
@@ -73,8 +75,8 @@ export class AuthorSession {
     }
   }
 
-  async #show(loaded: LoadedLesson): Promise<void> {
-    const root = path.resolve(this.#dir, '..', '..', '..')
+  async #show(loaded: LessonOnDisk): Promise<void> {
+    const root = this.#chosenBy ?? this.#dir
     if (loaded.problems.length === 0 || this.course === null) this.course = await siteCourse(root, [loaded])
   }
 }

@@ -1,8 +1,10 @@
 import path from 'node:path'
 import type { Files } from '../../contract/files.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
-import { loadLesson, loadLessons } from '../../course/lesson/load.ts'
+import { readCourse } from '../../course/lesson/course.ts'
+import { loadLesson } from '../../course/lesson/load.ts'
 import { UsageError } from '../errors.ts'
+import type { LessonPlace } from '../find-lessons.ts'
 import { gradedLessons } from '../grade/course.ts'
 import { NOTHING_WITHHELD, readWithheld } from '../grade/grading-yaml.ts'
 import { courseCopy } from './course-copy.ts'
@@ -22,9 +24,13 @@ export interface Contents {
   packageLists: string[]
 }
 
-/** Collects what an autograder has to know about the lesson in `folder`. */
-export async function contentsOf(folder: string, platform: Platform, withheldDir?: string): Promise<Contents> {
-  const loaded = await loadLesson(folder)
+/** Collects what an autograder has to know about a lesson. */
+export async function contentsOf(
+  { folder, chosenBy }: LessonPlace,
+  platform: Platform,
+  withheldDir?: string,
+): Promise<Contents> {
+  const loaded = await loadLesson(folder, chosenBy)
   const { id, title, seeds, sitting } = loaded.lesson
   const { name, exposure } = TRAITS[platform]
   if (sitting && exposure !== null) {
@@ -33,16 +39,18 @@ export async function contentsOf(folder: string, platform: Platform, withheldDir
         `learners could read them, because ${exposure}. Use --autograder gradescope, or faultline grade.`,
     )
   }
-  const course = path.resolve(folder, '..', '..')
+  const course = chosenBy ?? path.resolve(folder, '..', '..')
   const lessons = await gradedLessons(course, folder)
   // The folder may hold checks for the course's other lessons as well.
   const withheld =
     withheldDir === undefined
       ? NOTHING_WITHHELD
-      : await readWithheld(
-          withheldDir,
-          (await loadLessons(course)).map(({ lesson }) => lesson.id),
-        )
+      : await readWithheld(withheldDir, [
+          id,
+          ...readCourse(course)
+            .lessons.map((one) => one.id)
+            .filter((other) => other !== id),
+        ])
   const { randomRuns, minutes } = timeLimit((await lessons.with(withheld)).get(id)!, platform)
   const manifest: Manifest = {
     format: 'faultline-autograder',

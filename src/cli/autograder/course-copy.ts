@@ -1,16 +1,19 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { parse, stringify } from 'yaml'
-import { ROOT } from '../system/paths.ts'
+import { stringify } from 'yaml'
 import { textOf, type Files } from '../../contract/files.ts'
 import { hasProgram } from '../../contract/lab.ts'
 import type { Lesson, LoadedLesson } from '../../contract/lesson.ts'
 import { readLab } from '../../lab/read-lab.ts'
+import { BUILT_IN } from '../../course/lesson/built-in.ts'
+import { readCourse } from '../../course/lesson/course.ts'
 import { readFront } from '../../course/lesson/frontmatter.ts'
 import { readFiles } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { declaredBy } from '../../lab/packages/service-requirements.ts'
-import { archiveOf } from '../editions/archive.ts'
+import { isSitting } from '../../course/sitting/plan.ts'
+import { archiveText } from '../editions/archive.ts'
+import { editionsOf } from '../editions/course.ts'
 import { inFolder } from './folders.ts'
 
 /** Matches a file of the solution or of a variant's solution, and captures its path in the project. */
@@ -52,26 +55,30 @@ export async function courseCopy(folder: string, loaded: LoadedLesson, isPublic:
     .join('\n')}\n`
   // Variants may have a frontmatter that is valid only once their values are drawn.
   const template = data?.template ?? /^template:\s*["']?([\w.-]+)/m.exec(files['lesson.md'])?.[1]
-  const course = { ...inFolder(`lessons/${lesson.id}`, files), ...(await surroundings(folder, template)) }
+  const course = { ...inFolder(`lessons/${lesson.id}`, files), ...(await surroundings(folder, loaded, template)) }
   // A candidate may have sat an earlier edition.
-  const editions = archiveOf(folder)
-  if (lesson.sitting && fs.existsSync(editions)) course['lessons/editions.json'] = fs.readFileSync(editions, 'utf8')
+  const { archived = [] } = isSitting(lesson) ? await editionsOf(lesson, loaded.chosenBy ?? folder) : {}
+  if (archived.length > 0) course['lessons/editions.json'] = archiveText(archived)
   return { files: course, packageLists }
 }
 
 /** What a lesson needs from outside its folder: the settings of its part and its course, and its template. */
-async function surroundings(folder: string, template: string | undefined): Promise<Files> {
-  const part = path.resolve(folder, '..')
-  // A part's opening may link to lessons that are not copied.
-  const { opening: _opening, ...module } = parse(fs.readFileSync(path.join(part, 'module.yaml'), 'utf8')) as Record<
-    string,
-    unknown
-  >
-  const files: Files = { [`lessons/${path.basename(part)}/module.yaml`]: stringify(module) }
-  const course = path.join(part, '..', 'course.yaml')
-  if (fs.existsSync(course)) files['lessons/course.yaml'] = fs.readFileSync(course, 'utf8')
+async function surroundings(
+  folder: string,
+  { lesson, chosenBy }: LoadedLesson,
+  template: string | undefined,
+): Promise<Files> {
+  const { settings, isListed, folder: lessons } = readCourse(chosenBy ?? folder)
+  const part = path.posix.dirname(lesson.id)
+  // A part's opening is left out, because it may link to lessons that are not copied.
+  const files: Files = { [`lessons/${part}/module.yaml`]: stringify({ title: lesson.part.title }) }
+  const { drafts: _drafts, guards = chosenBy !== undefined, ...kept } = settings
+  const parts = [{ part, lessons: [{ lesson: lesson.id, title: lesson.title }] }]
+  const course = path.join(lessons, 'course.yaml')
+  if (isListed) files['lessons/course.yaml'] = stringify({ ...kept, guards, parts })
+  else if (fs.existsSync(course)) files['lessons/course.yaml'] = fs.readFileSync(course, 'utf8')
   if (template === undefined) return files
-  const found = [path.join(part, '..', '..'), ROOT]
+  const found = [path.join(folder, '..', '..', '..'), BUILT_IN]
     .map((root) => path.join(root, 'sandbox-templates', template))
     .find((place) => fs.existsSync(place))!
   const base = Object.entries(await readFiles(found, [])).filter(([name]) => !name.startsWith('checks/'))

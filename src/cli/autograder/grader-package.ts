@@ -17,7 +17,7 @@ export interface GraderPackage {
 
 /** Only a copy of the source has this program. The installed command packs its own folder. */
 const MAKER = path.join(ROOT, 'tools/autograder-package.ts')
-/** What grading does not read. The docs and templates also show solved code. */
+/** What grading does not read. The docs, lessons and templates also show solved code. */
 const LEFT_OUT = new Set([
   'site',
   'first',

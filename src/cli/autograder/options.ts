@@ -1,7 +1,7 @@
 import fs from 'node:fs'
-import path from 'node:path'
-import { nearest } from '../../lab/problems.ts'
+import { fullName } from '../../course/lesson/names.ts'
 import { UsageError } from '../errors.ts'
+import { didYouMean, findLesson, openCourse, placeIn, type LessonPlace } from '../find-lessons.ts'
 import { TRAITS, type Platform } from './platforms.ts'
 
 export interface AutograderOptions {
@@ -52,24 +52,18 @@ export function checkOptions({ autograder, withheld, downloadFrom }: AutograderO
 export const downloadUrl = (folder: string, file: string): string =>
   `${new URL(folder).href.replace(/\/+$/, '').replace(/\/releases\/tag\//, '/releases/download/')}/${file}`
 
-/** Finds the folder of the lesson, which may be given by its path, its id or its folder's name. */
-export function lessonFolder(course: string, given: string | undefined): string {
-  if (given !== undefined && fs.existsSync(path.join(given, 'lesson.md'))) return given
-  if (given === undefined && fs.existsSync(path.join(course, 'lesson.md'))) return course
-  const lessons = fs.existsSync(path.join(course, 'lessons')) ? path.join(course, 'lessons') : course
-  const all = fs
-    .globSync('*/*/lesson.md', { cwd: lessons })
-    .sort()
-    .map((file) => path.join(lessons, path.dirname(file)))
-  if (all.length === 0) throw new UsageError(`${course} has no lessons. Name the lesson's folder with --lesson.`)
-  const found =
-    given === undefined ? all : all.filter((folder) => path.resolve(folder).endsWith(path.join(path.sep, given, '.')))
-  if (found.length === 1) return found[0]!
-  if (found.length > 1) throw new UsageError(`an autograder grades one lesson. Say which: --lesson ${found[0]}`)
-  const near = nearest(
-    path.basename(given!),
-    all.map((folder) => path.basename(folder)),
-  )
-  const help = near ? `Did you mean ${near}?` : `Name its folder, such as ${all[0]}.`
-  throw new UsageError(`there is no lesson ${given}. ${help}`)
+/** Finds the lesson, which may be given by its path or its name. A course of one lesson needs neither. */
+export function lessonFor(courseDir: string, given: string | undefined): LessonPlace {
+  const found = findLesson(given ?? courseDir, courseDir)
+  if (found !== null) return found
+  const course = fs.existsSync(courseDir) ? openCourse(courseDir) : null
+  const [first, second] = course?.lessons ?? []
+  if (!course || !first) throw new UsageError(`${courseDir} has no lessons. Name the lesson's folder with --lesson.`)
+  const example = first.isBuiltIn ? fullName(first) : first.folder
+  if (given !== undefined) {
+    const help = didYouMean(given, courseDir).trim() || `Name one such as ${example}.`
+    throw new UsageError(`there is no lesson ${given}. ${help}`)
+  }
+  if (second) throw new UsageError(`an autograder grades one lesson. Say which: --lesson ${example}`)
+  return placeIn(course, first)
 }

@@ -18,7 +18,7 @@ const MOST_SKILLS = 8
 /** A course with this many parts is described better by their titles than by a few objectives. */
 const MANY_PARTS = 4
 
-/** Faultline's own course has no course.yaml. It is recognised by these lessons, so that a copy of it is named too. */
+/** Faultline's own course has no title in its course.yaml. It is recognised by these lessons, so that a copy of it is named too. */
 const OWN_COURSE = { title: 'Python Microservices', lessons: ['01-rest-apis/01-first-endpoint', '08-capstone/04-exam'] }
 
 export function courseTitleOf(lessons: readonly Lesson[]): string {

@@ -104,7 +104,7 @@ export async function checkLesson(
     ...report,
     ok,
     notes,
-    wants: ok && whole ? missingBeforeMerge(options.fix ? await loadLesson(dir) : loaded) : [],
+    wants: ok && whole ? missingBeforeMerge(options.fix ? await loadLesson(dir, loaded.chosenBy) : loaded) : [],
   }
 }
 

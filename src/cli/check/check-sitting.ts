@@ -52,7 +52,8 @@ export async function checkSitting(
   options: Choice,
   workers: Workers,
 ): Promise<Promise<VariantReport>[]> {
-  const note = options.fix ? await archiveEditions(dir, [loaded.lesson]) : await archiveNote(dir, loaded.lesson)
+  const course = loaded.chosenBy ?? dir
+  const note = options.fix ? await archiveEditions(course, [loaded.lesson]) : await archiveNote(course, loaded.lesson)
   if (note !== '') sayOnce(note)
   const lab = await withPackagesSaid(dir, loaded.lesson.start, loaded.lab!)
   return candidatesOf(loaded, options).map((candidate) =>

@@ -1,6 +1,6 @@
-import { stat } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
+import { isFile } from '../../course/lesson/disk.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import { serve } from '../site/serve.ts'
@@ -9,6 +9,7 @@ import { AuthorSession } from '../author/session.ts'
 import type { AuthorState } from '../author/state.ts'
 import { Workers } from '../check/workers.ts'
 import { OK, UsageError } from '../errors.ts'
+import { didYouMean, findLesson } from '../find-lessons.ts'
 import { untilInterrupted } from '../interrupt.ts'
 import { openInBrowser } from '../open/browser.ts'
 import { dim, indent, mark, plain, say, strong } from '../print.ts'
@@ -28,14 +29,16 @@ const MAX_JOBS = 4
 const QUIET = 200
 
 /** `faultline author LESSON`: shows the lesson's page and its verdicts, and updates both after each save. */
-export async function authorCommand(dir: string, { port, browser, jobs }: AuthorCommand): Promise<number> {
-  if (!(await stat(path.join(dir, 'lesson.md')).catch(() => null)))
+export async function authorCommand(given: string, { port, browser, jobs }: AuthorCommand): Promise<number> {
+  const place = findLesson(given)
+  if (place === null)
     throw new UsageError(
-      `${dir} is not a lesson: there is no lesson.md in it. To begin one: npx faultline new lesson PART "Title"`,
+      `${given} is not a lesson: there is no lesson.md in it. ${didYouMean(given)}To begin one: npx faultline new lesson PART "Title"`,
     )
+  const dir = place.folder
   const { page, image } = await pageForAnyCourse()
   const workers = new Workers(jobs ?? Math.min(MAX_JOBS, availableParallelism()), () => createProcessRuntime())
-  const session = new AuthorSession(dir, workers, (state) => {
+  const session = new AuthorSession(place, workers, (state) => {
     server.show(state, session.course)
     if (!state.isChecking) sayState(state)
   })
@@ -47,7 +50,7 @@ export async function authorCommand(dir: string, { port, browser, jobs }: Author
   )
   if (browser) openInBrowser(address)
   const change = (): void => void session.change()
-  const stop = watchFolder(await watched(dir), QUIET, change, (error) =>
+  const stop = watchFolder(place.chosenBy ?? watched(dir), QUIET, change, (error) =>
     process.stderr.write(`The folder cannot be watched: ${messageOf(error)}\n`),
   )
   change()
@@ -63,8 +66,8 @@ export async function authorCommand(dir: string, { port, browser, jobs }: Author
  * Returns the folder to watch: the whole course, because the page also shows its glossary and name, or only the lesson
  * if it is not in a course.
  */
-const watched = async (dir: string): Promise<string> =>
-  (await stat(path.join(dir, '..', 'module.yaml')).catch(() => null))
+const watched = (dir: string): string =>
+  ['module.yaml', '../course.yaml'].some((name) => isFile(path.join(dir, '..', name)))
     ? path.resolve(dir, '..', '..')
     : path.resolve(dir)
 

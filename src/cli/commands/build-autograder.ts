@@ -7,7 +7,7 @@ import { contentsOf } from '../autograder/contents.ts'
 import { graderPackage } from '../autograder/grader-package.ts'
 import { instructions } from '../autograder/instructions.ts'
 import { refuseOther, writeAutograder } from '../autograder/layout.ts'
-import { checkOptions, downloadUrl, lessonFolder, type AutograderOptions } from '../autograder/options.ts'
+import { checkOptions, downloadUrl, lessonFor, type AutograderOptions } from '../autograder/options.ts'
 import { TRAITS } from '../autograder/platforms.ts'
 import { rehearse } from '../autograder/rehearsal.ts'
 import { OK } from '../errors.ts'
@@ -17,11 +17,11 @@ import { plain, say } from '../print.ts'
 export async function buildAutograderCommand(course: string, options: AutograderOptions): Promise<number> {
   checkOptions(options)
   const { autograder: platform, withheld, downloadFrom } = options
-  const folder = lessonFolder(course, options.lesson)
+  const place = lessonFor(course, options.lesson)
   const out =
-    options.out ?? `${path.basename(path.resolve(folder))}-${platform}${platform === 'gradescope' ? '.zip' : ''}`
+    options.out ?? `${path.basename(path.resolve(place.folder))}-${platform}${platform === 'gradescope' ? '.zip' : ''}`
   refuseOther(platform, out)
-  const contents = await contentsOf(folder, platform, withheld)
+  const contents = await contentsOf(place, platform, withheld)
   const { loaded, files, minutes, packageLists } = contents
   // A drill or an exam has no solution to submit.
   const solved = loaded.lesson.sitting ? null : await rehearse(contents)

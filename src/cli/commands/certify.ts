@@ -15,6 +15,7 @@ import { askPassphrase } from '../certify/passphrase.ts'
 import { shortId, type Issued } from '../certify/register.ts'
 import { readResults } from '../certify/results-file.ts'
 import { FAILED, OK, UsageError } from '../errors.ts'
+import { openCourse } from '../find-lessons.ts'
 import { plain, say, sayOnce } from '../print.ts'
 
 export interface CertifyCommand {
@@ -87,11 +88,11 @@ async function readAchievements(
   issuer: IssuerFolder,
   graded: string[],
 ): Promise<Achievement[]> {
-  const loaded = await loadLessons(course)
+  const loaded = await loadLessons(openCourse(course).folder)
   const lessons = loaded.map(({ lesson }) => lesson)
   const wayOut = 'Give the folder that has lessons/ in it: --course COURSE.'
   if (lessons.length === 0) throw new UsageError(`${course} holds no lessons. ${wayOut}`)
-  const problems = loaded[0]!.problems.filter(({ file }) => file.endsWith('course.yaml'))
+  const problems = loaded[0]!.fatal.filter(({ file }) => file.endsWith('course.yaml'))
   if (problems.length > 0) {
     throw new UsageError(
       'course.yaml cannot be used:',

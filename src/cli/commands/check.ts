@@ -1,14 +1,17 @@
-import { stat } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import type { LoadedLesson } from '../../contract/lesson.ts'
-import { loadLesson, loadLessons, loadWorld } from '../../course/lesson/load.ts'
+import { isInstalled } from '../../course/lesson/built-in.ts'
+import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
+import { PREFIX } from '../../course/lesson/names.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import { checkLesson, type CheckOptions, type LessonReport, type VariantReport } from '../check/check-lesson.ts'
+import { lessonsIn } from '../check/lessons-in.ts'
 import { sayReads, variantReporter } from '../check/print-variants.ts'
 import { Workers } from '../check/workers.ts'
 import { BROKEN, FAILED, OK, problemText, UsageError } from '../errors.ts'
+import type { LessonPlace } from '../find-lessons.ts'
 import { dim, indent, mark, plain, say, sayJson, seconds, strong } from '../print.ts'
 import { createProcessRuntime } from '../sandbox/index.ts'
 import { onInterrupt } from '../interrupt.ts'
@@ -25,11 +28,11 @@ const MAX_JOBS = 4
 /** `faultline check`: checks whether lessons may land. */
 export async function checkCommand(paths: string[], options: CheckCommand): Promise<number> {
   if (options.fix && options.only !== undefined) throw new UsageError('--fix needs to see every check: leave out -k.')
-  const dirs = await lessonsIn(paths.length > 0 ? paths : ['lessons'])
+  const places = (paths.length > 0 ? paths : ['lessons']).flatMap(lessonsIn)
   const workers = new Workers(options.jobs ?? Math.min(MAX_JOBS, availableParallelism()), () => createProcessRuntime())
   const release = onInterrupt(() => workers.dispose())
   const started = performance.now()
-  const reports = await checkAll(dirs, options, workers).finally(() => {
+  const reports = await checkAll(places, options, workers).finally(() => {
     release()
     workers.dispose()
   })
@@ -42,58 +45,18 @@ export async function checkCommand(paths: string[], options: CheckCommand): Prom
 const isBroken = (report: LessonReport): boolean =>
   report.broken.length > 0 || report.variants.some((variant) => variant.broken)
 
-/** Finds the lessons in a path, which may be a lesson, a part or a whole course. */
-async function lessonsIn(paths: string[]): Promise<string[]> {
-  const dirs: string[] = []
-  for (const given of paths) {
-    if (!(await isThere(given))) throw new UsageError(`${given}: there is no such folder. ${FORM}`)
-    if ((await stat(given)).isFile())
-      throw new UsageError(`${given} is a file. Give the lesson's folder: ${path.dirname(given)}`)
-    if (await isThere(path.join(given, 'lesson.md'))) {
-      dirs.push(given)
-      continue
-    }
-    const root = (await isThere(path.join(given, 'lessons'))) ? path.join(given, 'lessons') : given
-    const inCourse = (await loadLessons(root)).map(({ lesson }) => path.join(root, lesson.id))
-    const inPart =
-      inCourse.length > 0
-        ? []
-        : (await loadLessons(path.dirname(path.resolve(root))))
-            .map(({ lesson }) => lesson.id)
-            .filter((id) => id.startsWith(`${path.basename(path.resolve(root))}/`))
-            .map((id) => path.join(root, id.split('/')[1]!))
-    if (inCourse.length + inPart.length === 0) throw new UsageError(await noLesson(given))
-    dirs.push(...inCourse, ...inPart)
-  }
-  return dirs
-}
-
-const FORM = 'Give a lesson (lessons/NN-part/NN-lesson), or a folder of lessons.'
-
-async function noLesson(dir: string): Promise<string> {
-  if ((await isThere(path.join(dir, 'compose.yaml'))) || (await isThere(path.join(dir, 'template.yaml'))))
-    return `${dir} is a project, not a lesson: it has no lesson.md. Use: npx faultline test ${dir}`
-  return `${dir} contains no lesson: neither it nor a folder PART/LESSON in it has a lesson.md. ${FORM} docs/teaching/AUTHORING.md explains how to write one.`
-}
-
-const isThere = (file: string): Promise<boolean> =>
-  stat(file).then(
-    () => true,
-    () => false,
-  )
-
 /** Prints a part of a lesson's report, once the lessons before it have printed theirs. */
 type InTurn = (print: () => void) => void
 
 /** Each sandbox has a lesson of its own, and one more lesson waits for the first sandbox that is free. */
-async function checkAll(dirs: string[], options: CheckCommand, workers: Workers): Promise<LessonReport[]> {
+async function checkAll(places: LessonPlace[], options: CheckCommand, workers: Workers): Promise<LessonReport[]> {
   let reports = Promise.resolve<LessonReport[]>([])
   const unfinished = new Set<Promise<LessonReport>>()
-  for (const dir of dirs) {
+  for (const place of places) {
     const before = reports
     // After an error that ends the command, this lesson's turn never comes.
     let printed: Promise<unknown> = before.catch(() => new Promise(() => {}))
-    const report = checkOne(dir, options, workers, (print) => {
+    const report = checkOne(place, options, workers, (print) => {
       if (!options.json) printed = printed.then(print)
     })
     reports = before.then((earlier) => report.then((one) => printed.then(() => [...earlier, one])))
@@ -109,12 +72,21 @@ async function checkAll(dirs: string[], options: CheckCommand, workers: Workers)
   return reports
 }
 
-async function checkOne(dir: string, options: CheckCommand, workers: Workers, inTurn: InTurn): Promise<LessonReport> {
-  const loaded = await loadLesson(dir)
+async function checkOne(
+  { folder: dir, chosenBy }: LessonPlace,
+  asked: CheckCommand,
+  workers: Workers,
+  inTurn: InTurn,
+): Promise<LessonReport> {
+  const loaded = await loadLesson(dir, chosenBy)
+  // [D10] For a sitting, --fix writes only into the archive of the user's course.
+  const isReadOnly = (chosenBy !== undefined || isInstalled(dir)) && !loaded.lesson.sitting
+  const options = isReadOnly ? { ...asked, fix: false } : asked
   const { id, title } = loaded.lesson
   const line = (text: string): void => inTurn(() => say(text))
   const sayBroken = (problem: string): void => line(`  ${mark(false)} ${indent(problem, '    ').trimStart()}`)
-  line(`${strong(path.normalize(dir))}  ${dim(title)}`)
+  line(`${strong(chosenBy === undefined ? path.normalize(dir) : PREFIX + id)}  ${dim(title)}`)
+  if (asked.fix && isReadOnly) line(dim('  This lesson is built in, so --fix does not change it.'))
   try {
     const world = await loadWorld(dir)
     const sayVariant = teller(options)

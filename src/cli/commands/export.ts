@@ -1,14 +1,15 @@
-import { access, mkdir, readdir, writeFile } from 'node:fs/promises'
+import { mkdir, readdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { bytesOf } from '../../contract/files.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import type { Exported } from '../../lab/export/exported.ts'
 import { exportProject, readmeName } from '../../lab/export/project.ts'
-import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
+import { loadWorld } from '../../course/lesson/load.ts'
 import { templateIn } from '../../lab/sam/lab.ts'
 import { composeFileIn } from '../../lab/compose/compose-files.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { OK, UsageError } from '../errors.ts'
+import { findLesson, problemsUnder, runnableLesson } from '../find-lessons.ts'
 import { projectIn, readFolder } from '../folder.ts'
 import { readKit } from '../kit.ts'
 import { say, sayJson } from '../print.ts'
@@ -39,11 +40,7 @@ export async function exportCommand(from: string, options: ExportCommand): Promi
 }
 
 export async function readExported(from: string, solution: boolean): Promise<Exported> {
-  const isLesson = await access(path.join(from, 'lesson.md')).then(
-    () => true,
-    () => false,
-  )
-  if (!isLesson) {
+  if (findLesson(from) === null) {
     if (solution) throw new UsageError(`--solution: ${from} is a project; only a lesson has a solution.`)
     const { files, checks, lab } = projectIn(from, (await readFolder(from)).files)
     if (composeFileIn(files) === null && templateIn(files, 'root') !== null)
@@ -52,20 +49,16 @@ export async function readExported(from: string, solution: boolean): Promise<Exp
       )
     return { title: lab.name, files, lab, checks, faults: [], hasWorld: false }
   }
-  const { lesson, problems } = await loadLesson(from)
+  const { lesson, folder } = await runnableLesson(from)
   const files = solution ? overlay(lesson.start, lesson.solution) : lesson.start
   const read = readLab(files)
-  if (problems.length > 0 || read.lab === null)
-    throw new UsageError(
-      `the lesson ${from} is broken:`,
-      [...problems, ...read.problems].map((p) => ({ ...p, file: path.join(from, p.file) })),
-    )
+  if (read.lab === null) throw new UsageError(`the lesson ${from} is broken:`, problemsUnder(folder, read.problems))
   return {
     title: lesson.title,
     files,
     lab: read.lab,
     checks: lesson.checks,
     faults: lesson.faults,
-    hasWorld: (await loadWorld(from)) !== null,
+    hasWorld: (await loadWorld(folder)) !== null,
   }
 }

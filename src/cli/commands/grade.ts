@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { plural } from '../../lib/plural.ts'
 import { sha256 } from '../system/files.ts'
-import { courseSchema } from '../../course/lesson/schema.ts'
-import { readYaml } from '../../course/lesson/yaml.ts'
+import { readCourse } from '../../course/lesson/course.ts'
 import { FAILED, OK } from '../errors.ts'
 import type { Attempt } from '../grade/attempts.ts'
 import { gradeAll, type Batch } from '../grade/batch.ts'
@@ -23,7 +22,7 @@ import { outcomesOf } from '../grade/standings.ts'
 import { summaryOf } from '../grade/summary.ts'
 import { resultsCsv, resultsJson, resultsJunit } from '../grade/tables.ts'
 import { say, sayJson } from '../print.ts'
-import { courseVersion, faultlineVersion, lessonsFolder } from '../versions.ts'
+import { courseVersion, faultlineVersion } from '../versions.ts'
 
 export interface GradeCommand extends ClassInputs, Batch {
   column?: string
@@ -51,7 +50,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const filled = fillGradebook(group, outcomes, options)
   const gradebooks = gradebook && filled ? await gradebookFiles(gradebook, filled.rows) : {}
   const unmatched = filled?.unmatched ?? []
-  const course = options.lesson ?? options.course
+  const { course } = group
   const results: Results = {
     ...outcomes,
     course: { title: group.title, version: await courseVersion(course) },
@@ -69,7 +68,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const evidence = await addEvidence(results, byKey)
   const report: Report = {
     results,
-    look: { title: group.title, colour: await colourOf(course) },
+    look: { title: group.title, colour: readCourse(course).settings.colour },
     codeOf: (key) => listingsOf(byKey.get(key)!.graded.lesson, byKey.get(key)!.files),
     offsetOf: (lesson) => rules.withheld.policy(lesson).due?.offset ?? 0,
   }
@@ -154,9 +153,4 @@ async function addEvidence(
     files[`evidence/${standing.evidence}.json`] = text
   }
   return files
-}
-
-async function colourOf(course: string): Promise<string | undefined> {
-  const text = await readFile(path.join(lessonsFolder(course), 'course.yaml'), 'utf8').catch(() => '')
-  return readYaml(text, courseSchema, 'course.yaml', []).data?.colour
 }

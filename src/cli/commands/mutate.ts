@@ -7,11 +7,12 @@ import { DEFAULT_EPOCH } from '../../contract/run.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { readLab } from '../../lab/read-lab.ts'
-import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
+import { loadWorld } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { plural } from '../../lib/plural.ts'
 import { Workers } from '../check/workers.ts'
 import { OK, UsageError } from '../errors.ts'
+import { runnableLesson } from '../find-lessons.ts'
 import { onInterrupt } from '../interrupt.ts'
 import { readMutator } from '../kit.ts'
 import { withPackagesSaid } from '../packages/provide.ts'
@@ -40,15 +41,10 @@ const MAX_JOBS = 4
  * all, so the author decides.
  */
 export async function mutateCommand(
-  dir: string,
+  given: string,
   { most, jobs = Math.min(MAX_JOBS, availableParallelism()), json }: MutateCommand,
 ): Promise<number> {
-  const { lesson, problems } = await loadLesson(dir)
-  if (problems.length > 0)
-    throw new UsageError(
-      `the lesson ${dir} is broken:`,
-      problems.map((problem) => ({ ...problem, file: path.join(dir, problem.file) })),
-    )
+  const { lesson, folder: dir } = await runnableLesson(given)
   if (lesson.sitting)
     throw new UsageError(
       `${dir} is a sitting, which has no solution/ to change. Write wrong repairs in tasks/NAME/wrong: docs/teaching/SITTINGS.md.`,

@@ -19,12 +19,12 @@ export async function testSitting(
   lesson: SittingLesson,
   world: OutsideWorld | null,
   json: boolean,
-  folder: string,
+  courseDir: string,
 ): Promise<number> {
   const { name, bytes } = await fileAt(place)
   const read = readSitting(bytes)
   if ('problem' in read) throw new UsageError(`${name} is not graded: ${read.problem}. ${wayOut(read.problem)}`)
-  const editions = await editionsOf(lesson, folder)
+  const editions = await editionsOf(lesson, courseDir)
   const replay = await replayOf(lesson, { [SITTING_FILE]: read.text }, world, editions).catch((error: unknown) => {
     throw error instanceof UsageError
       ? new UsageError(`${name} is not graded: ${error.message}`, error.problems)

@@ -5,16 +5,17 @@ import { gradedFiles, gradedLab } from '../../contract/learner-files.ts'
 import type { CheckResult, Verdict } from '../../contract/grade.ts'
 import { GUARDS_EXPLAINED, isGuard, withGuards } from '../../contract/guards.ts'
 import type { Lab } from '../../contract/lab.ts'
-import type { Lesson, LoadedLesson } from '../../contract/lesson.ts'
+import type { Lesson } from '../../contract/lesson.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import { variantOf } from '../../contract/variants.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { readLab } from '../../lab/read-lab.ts'
-import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
+import { loadWorld, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
 import { BROKEN, FAILED, OK, UsageError } from '../errors.ts'
 import { projectIn } from '../folder.ts'
 import { readSubmission } from '../submission.ts'
+import { runnableLesson } from '../find-lessons.ts'
 import { onInterrupt } from '../interrupt.ts'
 import { withPackagesSaid } from '../packages/provide.ts'
 import { bad, dim, indent, mark, plain, say, sayJson, strong } from '../print.ts'
@@ -42,14 +43,14 @@ interface Checks {
 
 /** `faultline test DIR`: runs DIR/checks, or those of a lesson, against the services of DIR. */
 export async function testCommand(dir: string, options: TestCommand): Promise<number> {
-  const loaded = options.lesson === undefined ? undefined : await lessonAt(options.lesson)
+  const loaded = options.lesson === undefined ? undefined : await runnableLesson(options.lesson)
   if (loaded?.lesson.sitting)
     return (await import('./test-sitting.ts')).testSitting(
       dir,
       { ...loaded.lesson, sitting: loaded.lesson.sitting },
-      await loadWorld(loaded.dir),
+      await loadWorld(loaded.folder),
       options.json ?? false,
-      loaded.dir,
+      loaded.chosenBy ?? loaded.folder,
     )
   const { lab, files, checks } = await readTested(dir, loaded)
   const seeds = options.seeds ?? checks.seeds
@@ -89,25 +90,13 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
   }
 }
 
-type Loaded = LoadedLesson & { dir: string }
-
-async function lessonAt(dir: string): Promise<Loaded> {
-  const loaded = await loadLesson(dir)
-  if (loaded.problems.length > 0)
-    throw new UsageError(
-      `the lesson ${dir} is broken:`,
-      loaded.problems.map((p) => ({ ...p, file: path.join(dir, p.file) })),
-    )
-  return { ...loaded, dir }
-}
-
 interface Tested {
   lab: Lab
   files: Files
   checks: Checks
 }
 
-async function readTested(dir: string, lesson: Loaded | undefined): Promise<Tested> {
+async function readTested(dir: string, lesson: LessonOnDisk | undefined): Promise<Tested> {
   const all = await readSubmission(dir)
   if (lesson === undefined) {
     const { lab, files, checks } = projectIn(dir, all)
@@ -125,7 +114,7 @@ async function readTested(dir: string, lesson: Loaded | undefined): Promise<Test
     process.stderr.write(
       `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(plain).join(', ')}\n`,
     )
-  return { lab: await withPackagesSaid(lesson.dir, files, gradedLab(given, lab, readLab(own).lab)), files, checks }
+  return { lab: await withPackagesSaid(lesson.folder, files, gradedLab(given, lab, readLab(own).lab)), files, checks }
 }
 
 function ownChecks(dir: string, files: Files): Checks {
@@ -141,7 +130,7 @@ function ownChecks(dir: string, files: Files): Checks {
  * grade a project that a learner has downloaded.
  */
 async function checksOf(
-  { dir, lesson: first, variants }: Loaded,
+  { folder, lesson: first, variants }: LessonOnDisk,
   handedIn: Files,
 ): Promise<Checks & { given: Lesson }> {
   const lesson = variants
@@ -156,7 +145,7 @@ async function checksOf(
     given: lesson,
     files: lesson.checks,
     seeds: lesson.seeds,
-    world: await loadWorld(dir),
+    world: await loadWorld(folder),
     guards: lesson.guards ?? [],
   }
 }

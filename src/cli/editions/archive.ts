@@ -2,9 +2,9 @@ import fs from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod/mini'
 import { writeAtomic } from '../system/files.ts'
+import { lessonsFolder } from '../../course/lesson/course.ts'
 import { DRAWS } from '../../course/sitting/draws.ts'
 import { UsageError } from '../errors.ts'
-import { lessonsFolder } from '../versions.ts'
 import { addressOf, editionSchema, type Edition } from './edition.ts'
 
 /** `course` and `faultline`: the versions with which the edition was first published. */
@@ -72,8 +72,11 @@ function parsed(text: string): { version?: unknown } | null | undefined {
   }
 }
 
-/** Writes one line for each edition and each content, so that a new edition only adds lines. */
-export function writeArchive(file: string, archived: readonly Archived[]): void {
+export const writeArchive = (file: string, archived: readonly Archived[]): void =>
+  writeAtomic(file, archiveText(archived))
+
+/** Has one line for each edition and each content, so that a new edition only adds lines. */
+export function archiveText(archived: readonly Archived[]): string {
   const contents = new Map<string, unknown>()
   const store = (value: unknown): string => {
     contents.set(addressOf(value), value)
@@ -84,16 +87,13 @@ export function writeArchive(file: string, archived: readonly Archived[]): void 
     return JSON.stringify({ id, lesson, course, faultline, ...rest, start: store(listing), tasks: tasks.map(store) })
   })
   const lines = [...contents].map(([address, value]) => `"${address}": ${JSON.stringify(value)}`).sort()
-  writeAtomic(
-    file,
-    [
-      `{"format": "${FORMAT}", "version": 1,`,
-      '"editions": [',
-      editions.join(',\n'),
-      '],',
-      '"contents": {',
-      lines.join(',\n'),
-      '}}\n',
-    ].join('\n'),
-  )
+  return [
+    `{"format": "${FORMAT}", "version": 1,`,
+    '"editions": [',
+    editions.join(',\n'),
+    '],',
+    '"contents": {',
+    lines.join(',\n'),
+    '}}\n',
+  ].join('\n')
 }

@@ -1,10 +1,12 @@
 import path from 'node:path'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
+import { isInstalled } from '../../course/lesson/built-in.ts'
+import { BUILT_IN_LESSONS, readCourse, type Course } from '../../course/lesson/course.ts'
 import { isSitting, type SittingLesson } from '../../course/sitting/plan.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { UsageError } from '../errors.ts'
-import { courseVersion, faultlineVersion, lessonsFolder } from '../versions.ts'
+import { courseVersion, faultlineVersion } from '../versions.ts'
 import { archiveOf, readArchive, writeArchive, type Archived } from './archive.ts'
 import { addressOf, currentEdition, type Edition } from './edition.ts'
 
@@ -14,20 +16,29 @@ export interface Editions {
   archived: Archived[]
 }
 
-/** `folder`: the lesson's own. */
-export async function editionsOf(lesson: SittingLesson, folder: string): Promise<Editions> {
-  const archived = readArchive(archiveOf(folder)).filter(({ edition }) => edition.lesson === lesson.id)
-  return { current: addressOf(await currentEdition(lesson, folder)), archived }
+/** `courseDir`: as for courseVersion. For a built-in lesson, it is the course that has chosen it. */
+export async function editionsOf(lesson: SittingLesson, courseDir: string): Promise<Editions> {
+  const course = readCourse(courseDir)
+  return { current: addressOf(await editionIn(course, lesson)), archived: archivedIn(course, lesson.id) }
 }
 
-const currentEditions = (courseDir: string, lessons: readonly Lesson[]): Promise<Edition[]> =>
-  Promise.all(
-    lessons.filter(isSitting).map((lesson) => currentEdition(lesson, path.join(lessonsFolder(courseDir), lesson.id))),
-  )
+const isBuiltIn = ({ lessons }: Course, id: string): boolean => lessons.some((one) => one.id === id && one.isBuiltIn)
+
+const editionIn = (course: Course, lesson: SittingLesson): Promise<Edition> =>
+  currentEdition(lesson, path.join(isBuiltIn(course, lesson.id) ? BUILT_IN_LESSONS : course.folder, lesson.id))
+
+/** [D10] A built-in lesson brings its archive along. The course's own holds only the editions that this one lacks. */
+const archivedIn = (course: Course, id: string): Archived[] =>
+  [...(isBuiltIn(course, id) ? [BUILT_IN_LESSONS] : []), course.folder]
+    .flatMap((folder) => readArchive(archiveOf(folder)))
+    .filter(({ edition }) => edition.lesson === id)
+
+const currentEditions = (course: Course, lessons: readonly Lesson[]): Promise<Edition[]> =>
+  Promise.all(lessons.filter(isSitting).map((lesson) => editionIn(course, lesson)))
 
 /** [Z9] What a site with these lessons writes into its sittings. */
 export async function siteVersions(courseDir: string, lessons: readonly Lesson[]): Promise<SiteVersions> {
-  const editions = await currentEditions(courseDir, lessons)
+  const editions = await currentEditions(readCourse(courseDir), lessons)
   return {
     faultline: await faultlineVersion(),
     course: await courseVersion(courseDir),
@@ -37,12 +48,13 @@ export async function siteVersions(courseDir: string, lessons: readonly Lesson[]
 
 /** [Z10] Adds the current editions of these lessons to the course's archive. Returns what to tell the author, or ''. */
 export async function archiveEditions(courseDir: string, lessons: readonly Lesson[]): Promise<string> {
-  const current = await currentEditions(courseDir, lessons)
-  if (current.length === 0) return ''
+  const course = readCourse(courseDir)
   const file = archiveOf(courseDir)
+  const added = (await currentEditions(course, lessons)).filter(
+    (edition) => !archivedIn(course, edition.lesson).some(({ id }) => id === addressOf(edition)),
+  )
+  if (added.length === 0 || isInstalled(file)) return ''
   const archived = readArchive(file)
-  const added = current.filter((edition) => !archived.some(({ id }) => id === addressOf(edition)))
-  if (added.length === 0) return ''
   const versions = { course: await courseVersion(courseDir), faultline: await faultlineVersion() }
   try {
     writeArchive(file, [...archived, ...added.map((edition) => ({ id: addressOf(edition), ...versions, edition }))])

@@ -1,8 +1,8 @@
 import path from 'node:path'
 import type { Lesson } from '../../contract/lesson.ts'
 import { loadLessons } from '../../course/lesson/load.ts'
-import { UsageError } from '../errors.ts'
-import { lessonsFolder } from '../versions.ts'
+import { problemText, UsageError } from '../errors.ts'
+import { plain, sayOnce } from '../print.ts'
 import { attemptsOf, type Attempt, type Rules } from './attempts.ts'
 import { gradedLessons } from './course.ts'
 import { Decisions } from './decisions.ts'
@@ -33,6 +33,8 @@ export interface ClassInputs {
 /** A class as it is before any check has run. */
 export interface Class {
   title: string
+  /** The course's lessons/. */
+  course: string
   learners: Learner[]
   attempts: Attempt[]
   rules: Rules
@@ -49,7 +51,8 @@ export interface Class {
 export async function readClass(place: string, inputs: ClassInputs, scratch: string): Promise<Class> {
   const { gradebook, rosters, timetables } = await readTables(inputs)
   const course = await gradedLessons(inputs.course, inputs.lesson)
-  const beside = inputs.lesson === undefined ? [] : await lessonsBeside(inputs.lesson)
+  for (const problem of course.harmless) sayOnce(plain(`warning (grading goes on): ${problemText(problem)}`))
+  const beside = inputs.lesson === undefined ? [] : await lessonsBeside(course.folder)
   const others = beside.filter(({ id }) => !course.ids.includes(id))
   const ids = [...course.ids, ...others.map(({ id }) => id)]
   const withheld = inputs.withheld === undefined ? NOTHING_WITHHELD : await readWithheld(inputs.withheld, ids)
@@ -94,6 +97,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
     gradebook || rosters.length === 0 ? [] : learners.all.filter(({ person }) => !person).map(({ name }) => name)
   return {
     title: course.title,
+    course: course.folder,
     learners: learners.all,
     attempts,
     rules,
@@ -139,8 +143,7 @@ async function readTables({
 }
 
 /** All lessons of the course that a lesson belongs to. They are not graded, so their problems do not matter. */
-async function lessonsBeside(lesson: string): Promise<Lesson[]> {
-  const folder = lessonsFolder(lesson)
+async function lessonsBeside(folder: string): Promise<Lesson[]> {
   const isCourse = path.basename(path.resolve(folder)) === 'lessons'
   return isCourse ? (await loadLessons(folder)).map((loaded) => loaded.lesson) : []
 }

@@ -1,11 +1,13 @@
-import path from 'node:path'
+import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import { textsOf, type Files } from '../../contract/files.ts'
+import { lessonsFolder } from '../../course/lesson/course.ts'
 import { filesWith } from '../../course/lesson/variants.ts'
-import { loadLesson, loadLessons, loadWorld, readFiles } from '../../course/lesson/load.ts'
+import { loadLessons, loadWorld, readFiles } from '../../course/lesson/load.ts'
 import { isSitting } from '../../course/sitting/plan.ts'
 import { editionsOf } from '../editions/course.ts'
 import { UsageError } from '../errors.ts'
+import { loadNamed, openCourse, problemsUnder, withoutRepeats } from '../find-lessons.ts'
 import { readLock } from '../kit.ts'
 import { faultlineVersion } from '../versions.ts'
 import { digest, type GradedLesson } from './grader.ts'
@@ -14,6 +16,10 @@ import type { Withheld } from './grading-yaml.ts'
 export interface GradedLessons {
   /** The title in course.yaml; '' if there is none. */
   title: string
+  /** The course's lessons/. */
+  folder: string
+  /** [D9] Mistakes in the course that do not affect grading, such as a dead link. */
+  harmless: SourceProblem[]
   ids: string[]
   with(withheld: Withheld): Promise<Map<string, GradedLesson>>
 }
@@ -23,18 +29,12 @@ export interface GradedLessons {
  * them.
  */
 export async function gradedLessons(course: string, only: string | undefined): Promise<GradedLessons> {
-  const loaded = only === undefined ? await loadLessons(course) : [await loadLesson(only)]
+  const loaded = only === undefined ? await loadLessons(openCourse(course).folder) : [await loadNamed(only, course)]
   if (loaded.length === 0)
     throw new UsageError(`${course} holds no lessons. Give the folder that has lessons/ in it: --course COURSE.`)
-  const folderOf = (id: string): string =>
-    only ?? path.join(course, path.basename(path.resolve(course)) === 'lessons' ? '' : 'lessons', id)
-  for (const { lesson, problems } of loaded) {
-    if (problems.length > 0)
-      throw new UsageError(
-        `the lesson ${lesson.id} is broken:`,
-        problems.map((problem) => ({ ...problem, file: path.join(folderOf(lesson.id), problem.file) })),
-      )
-  }
+  const folderOf = (id: string): string => loaded.find(({ lesson }) => lesson.id === id)!.folder
+  for (const { lesson, folder, fatal } of loaded)
+    if (fatal.length > 0) throw new UsageError(`the lesson ${lesson.id} is broken:`, problemsUnder(folder, fatal))
   const grader = [await faultlineVersion(), await readLock()]
   const graded = async (loaded: LoadedLesson, withheld: Withheld): Promise<[string, GradedLesson]> => {
     const { variants } = loaded
@@ -44,14 +44,17 @@ export async function gradedLessons(course: string, only: string | undefined): P
     const given = variants.flatMap(({ lesson: { start, solution } }) => [start, solution])
     return [loaded.lesson.id, { ...all[0]!, mistakes: [...all[0]!.mistakes, ...given], variants: all }]
   }
-  const gradedOne = async ({ lesson, mutants, drawn }: LoadedLesson, withheld: Withheld): Promise<GradedLesson> => {
+  const gradedOne = async (
+    { lesson, mutants, drawn, chosenBy }: LoadedLesson,
+    withheld: Withheld,
+  ): Promise<GradedLesson> => {
     const more = withheld.checks(lesson.id)
     const checks = { ...lesson.checks, ...(drawn ? textsOf(filesWith(more, drawn)) : more) }
     const seeds = [...new Set([...lesson.seeds, ...withheld.seeds])]
     const world = await loadWorld(folderOf(lesson.id))
     const { id, start, solution, points, guards, sitting, minutes } = lesson
     const scripts = world && (await scriptsIn(folderOf(id)))
-    const sat = isSitting(lesson) ? { editions: await editionsOf(lesson, folderOf(id)) } : {}
+    const sat = isSitting(lesson) ? { editions: await editionsOf(lesson, chosenBy ?? folderOf(id)) } : {}
     return {
       ...sat,
       lesson: { ...lesson, checks },
@@ -74,6 +77,8 @@ export async function gradedLessons(course: string, only: string | undefined): P
   }
   return {
     title: loaded[0]!.lesson.course ?? '',
+    folder: loaded[0]!.chosenBy ?? lessonsFolder(loaded[0]!.folder),
+    harmless: withoutRepeats(loaded.flatMap(({ folder, problems }) => problemsUnder(folder, problems))),
     ids: loaded.map(({ lesson }) => lesson.id),
     with: async (withheld) => new Map(await Promise.all(loaded.map((one) => graded(one, withheld)))),
   }

@@ -1,5 +1,6 @@
 import { readFile, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
+import { isInstalled } from '../../course/lesson/built-in.ts'
 import { messageOf } from '../../lib/error-message.ts'
 
 /** A wheel of the package index. Its hash identifies it on every machine. */
@@ -71,7 +72,7 @@ export class ProjectLock {
 
   /** Returns an error message if the folder cannot be written. */
   async save(): Promise<string | null> {
-    if (!this.#isNew || this.#file === null) return null
+    if (!this.#isNew || this.#file === null || isInstalled(this.#file)) return null
     this.#isNew = false
     const lines = [
       ...this.#pins.map(formatPin),

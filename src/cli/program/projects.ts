@@ -58,9 +58,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .addHelpText('after', ending('host'))
     .action(async (dir: string, options: HostCommand & { lesson?: string }) => {
       const world =
-        options.lesson === undefined
-          ? undefined
-          : ((await (await import('../../course/lesson/load.ts')).loadWorld(options.lesson)) ?? undefined)
+        options.lesson === undefined ? undefined : await (await import('../find-lessons.ts')).worldOf(options.lesson)
       const [{ createProcessRuntime }, { hostToken }] = await Promise.all([
         import('../sandbox/index.ts'),
         import('../open/token.ts'),

@@ -1,10 +1,8 @@
-import { stat } from 'node:fs/promises'
-import path from 'node:path'
 import type { Lesson } from '../../contract/lesson.ts'
 import { readLab } from '../../lab/read-lab.ts'
-import { loadLesson } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { UsageError } from '../errors.ts'
+import { findLesson, runnableLesson } from '../find-lessons.ts'
 import { readProject, type Project } from '../folder.ts'
 import { withPackagesSaid } from '../packages/provide.ts'
 
@@ -15,19 +13,10 @@ export interface Target extends Project {
 
 /** Reads a project's folder, or the solution of a lesson's folder. */
 export async function readTarget(dir: string): Promise<Target> {
-  const isLesson = await stat(path.join(dir, 'lesson.md')).then(
-    () => true,
-    () => false,
-  )
-  if (!isLesson) return { ...(await readProject(dir)), lesson: null }
-  const { lesson, problems } = await loadLesson(dir)
-  if (problems.length > 0)
-    throw new UsageError(
-      `${dir} cannot be used:`,
-      problems.map((p) => ({ ...p, file: path.join(dir, p.file) })),
-    )
+  if (findLesson(dir) === null) return { ...(await readProject(dir)), lesson: null }
+  const { lesson, folder } = await runnableLesson(dir)
   const files = overlay(lesson.start, lesson.solution)
   const read = readLab(files)
   if (!read.lab) throw new UsageError(`the solution of ${dir} has no lab that can run:`, read.problems)
-  return { files, checks: lesson.checks, lab: await withPackagesSaid(dir, files, read.lab), lesson }
+  return { files, checks: lesson.checks, lab: await withPackagesSaid(folder, files, read.lab), lesson }
 }

@@ -3,13 +3,15 @@ import path from 'node:path'
 import type { CourseInPage } from '../../page/app/any-course/course.ts'
 import { bytesOf } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import type { Lesson, LoadedLesson } from '../../contract/lesson.ts'
-import { courseText } from '../../course/lesson/course-text.ts'
+import type { Lesson } from '../../contract/lesson.ts'
+import { readCourse } from '../../course/lesson/course.ts'
+import { textOfCourse } from '../../course/lesson/course-text.ts'
 import { cardOf, jsonModule, lessonModule } from '../../course/lesson/page-modules.ts'
-import { loadCourse, loadLessons } from '../../course/lesson/load.ts'
+import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../system/files.ts'
 import { siteVersions } from '../editions/course.ts'
+import { problemsUnder, withoutRepeats } from '../find-lessons.ts'
 import { packagesOfCourse } from '../packages/course-packages.ts'
 import type { Look } from './branding.ts'
 import { worldScript } from './world-script.ts'
@@ -26,10 +28,11 @@ export interface SiteCourse {
 }
 
 /** `root` is the folder that contains lessons/. `some`: use only these lessons. */
-export async function siteCourse(root: string, some?: LoadedLesson[]): Promise<SiteCourse> {
-  const { course, problems } = await loadCourse(root)
+export async function siteCourse(root: string, some?: LessonOnDisk[]): Promise<SiteCourse> {
+  const read = readCourse(root)
+  const { settings: course, folder } = read
   const all = some ?? (await loadLessons(root))
-  const text = courseText(await textAt(path.join(root, 'lessons', 'glossary.yaml')), all)
+  const text = textOfCourse(read, all)
   const whole = all.filter((one) => one.problems.length === 0)
   const files = new Map<string, string | Uint8Array>()
   /**
@@ -47,12 +50,12 @@ export async function siteCourse(root: string, some?: LoadedLesson[]): Promise<S
   for (const one of whole) {
     const { lesson, images = {} } = one
     lessons[lesson.id] = add(lesson.id, lessonModule(one, text))
-    const file = path.join(root, 'lessons', lesson.id, 'world.ts')
+    const file = path.join(one.folder, 'world.ts')
     const world = await textAt(file)
     if (world !== null) worlds[lesson.id] = add(`${lesson.id}-world`, worldScript(world, file))
     for (const [name, content] of Object.entries(images)) files.set(`lessons/${lesson.id}/${name}`, bytesOf(content))
   }
-  const { list, packages } = await packagesOfCourse(root, whole)
+  const { list, packages } = await packagesOfCourse(whole)
   for (const [key, archive] of Object.entries(packages)) files.set(`packages/${key}.zip`, archive)
 
   const inPage = {
@@ -74,25 +77,12 @@ export async function siteCourse(root: string, some?: LoadedLesson[]): Promise<S
     lessons: published,
     files,
     inPage: { version, versions, ...inPage },
-    problems: [
-      ...problems.map((one) => ({ ...one, file: path.join(root, 'lessons', 'course.yaml') })),
-      ...problemsIn(root, all),
-      ...text.problems.map((one) => ({ ...one, file: path.join(root, 'lessons', one.file) })),
-    ],
+    problems: withoutRepeats([
+      ...problemsUnder(folder, read.problems),
+      ...all.flatMap((one) => problemsUnder(one.folder, one.problems)),
+      ...problemsUnder(folder, text.problems),
+    ]),
   }
-}
-
-/**
- * Each lesson of a part repeats the problems of its module.yaml, so remove duplicates. Problems in course.yaml are
- * reported separately.
- */
-function problemsIn(root: string, all: readonly LoadedLesson[]): SourceProblem[] {
-  const told = all.flatMap(({ lesson, problems }) =>
-    problems.map((one) => ({ ...one, file: path.join(root, 'lessons', lesson.id, one.file) })),
-  )
-  return [...new Map(told.map((one) => [JSON.stringify(one), one])).values()].filter(
-    ({ file }) => path.basename(file) !== 'course.yaml',
-  )
 }
 
 const textAt = (file: string): Promise<string | null> => readFile(file, 'utf8').catch(() => null)

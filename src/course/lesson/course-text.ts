@@ -1,6 +1,10 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Glossary, LessonSearchText, Term } from '../../contract/course-text.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson, ProseSection } from '../../contract/lesson.ts'
+import { BUILT_IN_LESSONS, type Course } from './course.ts'
+import { isFile } from './disk.ts'
 import { explainTerms, plainText, readGlossary, slug } from './glossary.ts'
 
 /** The results of all texts of a course together: explained terms, the glossary, and the text for search. */
@@ -13,10 +17,24 @@ export interface CourseText {
   problems: SourceProblem[]
 }
 
-/** `source`: the course's glossary.yaml, or null if there is none. */
-export function courseText(source: string | null, lessons: readonly LoadedLesson[]): CourseText {
+/** Reads the course's glossary.yaml, and the built-in one if the course has chosen built-in lessons. */
+export function textOfCourse({ folder, lessons: chosen }: Course, lessons: readonly LoadedLesson[]): CourseText {
+  const glossaryIn = (place: string): string | null =>
+    isFile(join(place, 'glossary.yaml')) ? readFileSync(join(place, 'glossary.yaml'), 'utf8') : null
+  const builtIn = chosen.some(({ isBuiltIn }) => isBuiltIn) ? glossaryIn(BUILT_IN_LESSONS) : null
+  return courseText(glossaryIn(folder), builtIn, lessons)
+}
+
+/** [D10] A built-in term is kept where a lesson uses it, unless the course explains it itself. */
+function courseText(source: string | null, builtIn: string | null, lessons: readonly LoadedLesson[]): CourseText {
   const problems: SourceProblem[] = []
-  const terms = source === null ? [] : readGlossary(source, problems)
+  const own = source === null ? [] : readGlossary(source, problems)
+  const formsOf = ({ term, also }: Term): string[] => [term, ...also].map(slug)
+  const taken = new Set(own.flatMap(formsOf))
+  const added = (builtIn === null ? [] : readGlossary(builtIn, [])).filter(
+    (term) => !formsOf(term).some((form) => taken.has(form)),
+  )
+  const terms = [...own, ...added]
   const uses = new Map<Term, string[]>(terms.map((term) => [term, []]))
   const whole = lessons.filter((one) => one.problems.length === 0).map(({ lesson }) => lesson)
   const prose = new Map(
@@ -44,7 +62,9 @@ export function courseText(source: string | null, lessons: readonly LoadedLesson
     search,
     problems,
     glossary: {
-      terms: [...uses].map(([term, lessons]) => ({ ...term, id: slug(term.term), lessons })),
+      terms: [...uses]
+        .filter(([term, lessons]) => lessons.length > 0 || own.includes(term))
+        .map(([term, lessons]) => ({ ...term, id: slug(term.term), lessons })),
       openings: [...openings].map(([part, prose]) => ({ part, prose: explainTerms(prose, terms).prose })),
       objectives: Object.fromEntries(whole.map(({ id, objectives }) => [id, objectives])),
     },

@@ -100,13 +100,13 @@ function inProse(html: string, change: (words: string) => string): string {
   })
 }
 
-const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" }
+const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'", '#x26': '&', '#x3C': '<' }
 
 /** The text of a section without its tags. */
 export const plainText = (html: string): string =>
   html
     .replace(/<\/?(?:p|li|div|h\d|tr|td|th|pre|figure|details|summary|br)\b[^>]*>/g, ' ')
     .replace(/<[^>]*>/g, '')
-    .replace(/&(amp|lt|gt|quot|#39);/g, (_, name: string) => ENTITIES[name]!)
+    .replace(/&(amp|lt|gt|quot|#39|#x26|#x3C);/g, (_, name: string) => ENTITIES[name]!)
     .replace(/\s+/g, ' ')
     .trim()

@@ -4,15 +4,24 @@ import { PANELS } from '../../contract/panels.ts'
 import type { SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { listed, nearest } from '../../lab/problems.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
+import { fullName, lookUp, suggestionFor, type Library } from './names.ts'
 import { slug } from './slug.ts'
 
+/** What a link to a lesson can name. */
+export interface LessonTargets {
+  /** The ids of all lessons of the course. */
+  lessons: string[]
+  /** All lessons that exist, in the course or not. Those of the course by default. */
+  library?: Library
+  /** Collects the ids of lessons that are linked to, but left out of the course. */
+  unlinked?: Set<string>
+}
+
 /** The possible targets of links in a lesson's text. */
-export interface LinkTargets {
+export interface LinkTargets extends LessonTargets {
   files: Files
   faults: SavedFault[]
   requests: SavedRequest[]
-  /** The ids of all lessons of the course. */
-  lessons: string[]
 }
 
 interface Target {
@@ -28,7 +37,7 @@ interface Target {
  */
 export function rewriteLink(link: Token, targets: LinkTargets): { message: string; help: string } | null {
   const href = String(link.attrGet('href'))
-  if (href.startsWith('lesson:')) return rewriteToLesson(link, percentDecode(href.slice(7)), targets.lessons)
+  if (href.startsWith('lesson:')) return rewriteToLesson(link, percentDecode(href.slice(7)), targets)
   const match = /^(panel|fault|request|file):(.*)$/.exec(href)
   if (!match) return rewriteOutside(link, href)
   const [, kind = '', written = ''] = match
@@ -51,21 +60,31 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
   return null
 }
 
-/** Accepts lesson:04-resilience/02-retries, or only its last part, because that is unique within a course. */
-function rewriteToLesson(link: Token, name: string, lessons: string[]): { message: string; help: string } | null {
-  const found = lessons.filter(
-    (id) => id === name || id.split('/')[1] === name || id.split('/')[1]?.replace(/^\d+-/, '') === name,
-  )
-  if (found.length === 1) {
-    link.attrSet('href', `#/lesson/${found[0]}`)
-    link.attrSet('data-lesson', found[0]!)
-    return null
+/** [D9] Accepts every name of a lesson (names.ts). A link to one that the course leaves out is hidden, but not its text. */
+function rewriteToLesson(
+  link: Token,
+  name: string,
+  { lessons, library = { own: lessons, builtIn: [] }, unlinked }: LessonTargets,
+): { message: string; help: string } | null {
+  const found = lookUp(name, library)
+  if (found.length > 1)
+    return { message: `several lessons are called ${name}`, help: `There are: ${listed(found.map(fullName))}.` }
+  const id = found[0]?.id
+  if (id === undefined) {
+    const near = suggestionFor(name, library)
+    return {
+      message: `there is no lesson ${name}`,
+      help: `${near === null ? '' : `Did you mean lesson:${near}? `}There are: ${listed(lessons)}.`,
+    }
   }
-  const near = nearest(name, lessons)
-  return {
-    message: found.length === 0 ? `there is no lesson ${name}` : `several lessons are called ${name}`,
-    help: `${near === null ? '' : `Did you mean lesson:${near}? `}There are: ${listed(found.length === 0 ? lessons : found)}.`,
+  if (lessons.includes(id)) {
+    link.attrSet('href', `#/lesson/${id}`)
+    link.attrSet('data-lesson', id)
+  } else {
+    link.hidden = true
+    unlinked?.add(id)
   }
+  return null
 }
 
 function wrongLine(file: string, line: string, text: string): { message: string; help: string } | null {

@@ -1,75 +1,96 @@
-import { readdir, readFile, stat } from 'node:fs/promises'
-import { basename, dirname, join, resolve } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
-import type * as z from 'zod'
+import { readFile, stat } from 'node:fs/promises'
+import { join, relative, resolve, sep } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { contentOf, textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
+import { BUILT_IN } from './built-in.ts'
+import { BUILT_IN_LESSONS, lessonIn, readCourse, type Course, type CourseLesson } from './course.ts'
+import { entriesIn, foldersIn, isFile, isFolder } from './disk.ts'
 import { extrasFor } from './extras.ts'
 import { drawIn, drawProblems, filesWith, variantsOf } from './variants.ts'
 import { inCourseWith } from './guards.ts'
+import type { LessonTargets } from './links.ts'
 import { readOpening } from './part-opening.ts'
-import { orderOf, parseLesson, type ParseOptions } from './parse.ts'
-import { courseSchema, partSchema } from './schema.ts'
+import { parseLesson, type ParseOptions } from './parse.ts'
+import { partSchema } from './schema.ts'
 import { provideWorldKit } from './world-imports.ts'
 import { readYaml } from './yaml.ts'
 
-/** Reads lessons from disk. This is the only file of src/course/lesson that uses Node. */
-const OWN_TEMPLATES = fileURLToPath(new URL('../../../sandbox-templates', import.meta.url))
-const PASSED_OVER = /^(__pycache__|node_modules|\.pytest_cache|\.git|\.DS_Store|\.venv|faultline\.lock)$|\.pyc$/
+/** A lesson that was read from disk. The paths of its problems are relative to `folder`. */
+export type LessonOnDisk = LoadedLesson & { folder: string }
 
 /** Loads every lesson of a course, in order. `root` is the folder that contains lessons/ (or lessons/ itself). */
-export async function loadLessons(root: string): Promise<LoadedLesson[]> {
-  const lessons = (await isFolder(join(root, 'lessons'))) ? join(root, 'lessons') : root
-  const loaded: LoadedLesson[] = []
-  for (const id of await idsOfLessons(lessons)) loaded.push(await loadLesson(join(lessons, id)))
+export async function loadLessons(root: string): Promise<LessonOnDisk[]> {
+  const course = readCourse(root)
+  const loaded: LessonOnDisk[] = []
+  for (const lesson of course.lessons) loaded.push(await load(lesson, course))
   return loaded
 }
 
-async function idsOfLessons(course: string): Promise<string[]> {
-  const ids: string[] = []
-  for (const part of await foldersIn(course)) {
-    for (const name of await foldersIn(join(course, part)))
-      if (await isFile(join(course, part, name, 'lesson.md'))) ids.push(`${part}/${name}`)
-  }
-  return ids
-}
-
 /**
- * Loads one lesson; `dir` is lessons/NN-part/NN-lesson. Throws if there is no lesson.md. All other errors are in
- * `problems`.
+ * Loads one lesson; `dir` is lessons/NN-part/NN-lesson. `chosenBy`: for a built-in lesson, the course that has chosen
+ * it. Throws if there is no lesson.md. All other errors are in `problems`.
  */
-export async function loadLesson(dir: string): Promise<LoadedLesson> {
-  const folder = resolve(dir)
-  if (!(await isFile(join(folder, 'lesson.md')))) {
+export async function loadLesson(dir: string, chosenBy?: string): Promise<LessonOnDisk> {
+  if (!isFile(join(dir, 'lesson.md'))) {
     const rule = 'A lesson is a folder lessons/NN-part/NN-lesson/ (see docs/teaching/AUTHORING.md).'
     throw new Error(`${dir} is not a lesson: there is no lesson.md in it. ${rule}`)
   }
-  const problems: SourceProblem[] = []
-  const files = await readFiles(folder, problems)
-  const partFolder = dirname(folder)
-  const templates = await readTemplates(dirname(dirname(partFolder)))
-  const lessons = await idsOfLessons(dirname(partFolder))
-  const { part, opening } = await readPart(partFolder, lessons, problems)
-  const extras = await extrasFor(textOf(files, 'lesson.md') ?? '')
+  const course = readCourse(chosenBy ?? dir)
+  return load({ ...lessonIn(course, dir), folder: dir }, course)
+}
+
+async function load(place: CourseLesson, course: Course): Promise<LessonOnDisk> {
+  const { id, order, title, folder, isBuiltIn } = place
+  const unreadable: SourceProblem[] = []
+  const files = await readFiles(folder, unreadable)
+  const unlinked = new Set<string>()
+  const { part, opening, ...ofPart } = await readPart(place, course, unlinked)
   const loaded = parseVariants(files, {
-    id: `${basename(partFolder)}/${basename(folder)}`,
+    id,
+    order,
+    title,
     part,
-    templates,
-    lessons,
-    extras,
+    // A course's template must not change a built-in lesson that uses one of the same name.
+    templates: await readTemplates(isBuiltIn ? [BUILT_IN] : [BUILT_IN, join(course.folder, '..')]),
+    ...targetsOf(course, id, isBuiltIn),
+    unlinked,
+    extras: await extrasFor(textOf(files, 'lesson.md') ?? ''),
   })
-  const { title: course, reports, guards = false } = await readCourse(dirname(partFolder), problems)
-  const about = { ...(course === undefined ? {} : { course }), ...(reports === undefined ? {} : { reports }) }
+  const { title: name, reports, guards = isBuiltIn } = course.settings
+  const about = { ...(name === undefined ? {} : { course: name }), ...(reports === undefined ? {} : { reports }) }
+  const ofCourse = (problem: SourceProblem): SourceProblem => ({
+    ...problem,
+    file: pathFrom(folder, join(course.folder, problem.file)),
+  })
   const whole = (one: LoadedLesson): LoadedLesson =>
     inCourseWith(guards, {
       ...one,
       ...(opening ? { opening } : {}),
+      ...(isBuiltIn ? { chosenBy: course.folder } : {}),
+      ...(unlinked.size > 0 ? { unlinked: [...unlinked] } : {}),
       lesson: { ...one.lesson, ...about },
-      problems: [...problems, ...one.problems],
+      problems: [...unreadable, ...ofPart.problems, ...course.problems.map(ofCourse), ...one.problems],
+      fatal: [...unreadable, ...ofPart.fatal, ...course.fatal.map(ofCourse), ...one.fatal],
     })
-  return { ...whole(loaded), ...(loaded.variants ? { variants: loaded.variants.map(whole) } : {}) }
+  return { ...whole(loaded), folder, ...(loaded.variants ? { variants: loaded.variants.map(whole) } : {}) }
+}
+
+const pathFrom = (folder: string, file: string): string => relative(folder, file).replaceAll(sep, '/')
+
+/**
+ * [D9] What the links in the text of a part or a lesson can name. A built-in text means built-in lessons, whatever the
+ * course calls its own. A course that does not choose its parts knows of built-in lessons only in its copies of them.
+ */
+function targetsOf({ lessons, available, isListed }: Course, id: string, isBuiltIn: boolean): LessonTargets {
+  const { own, builtIn } = available.lessons
+  const isCopy = [...builtIn, ...available.parts.builtIn].includes(id)
+  return {
+    lessons: lessons.map((one) => one.id),
+    library: { own: isBuiltIn ? [] : own, builtIn: isListed || isCopy ? builtIn : [] },
+  }
 }
 
 /** [G20] Parses each variant of a lesson that draws values. Problems of all are those of the first that has any. */
@@ -79,13 +100,14 @@ export function parseVariants(files: Files, options: ParseOptions): LoadedLesson
   const variants = variantsOf(draw).map((drawn) => ({ ...parseLesson(filesWith(files, drawn), options), drawn }))
   const wrong = drawProblems(files, draw)
   const problems = wrong.length > 0 ? wrong : (variants.find((one) => one.problems.length > 0)?.problems ?? [])
-  return { ...variants[0]!, problems, variants }
+  const fatal = wrong.length > 0 ? wrong : (variants.find((one) => one.fatal.length > 0)?.fatal ?? [])
+  return { ...variants[0]!, problems, fatal, variants }
 }
 
 /** The outside world of a lesson (its world.ts, which exports `handlers`), or null if it has none. */
 export async function loadWorld(dir: string): Promise<OutsideWorld | null> {
   const path = join(resolve(dir), 'world.ts')
-  if (!(await isFile(path))) return null
+  if (!isFile(path)) return null
   const address = provideWorldKit(pathToFileURL(path).href, (await stat(path)).mtimeMs)
   const { handlers } = (await import(address).catch((error: unknown) => {
     throw notLoaded(join(dir, 'world.ts'), error)
@@ -110,61 +132,57 @@ function notLoaded(path: string, error: unknown): Error {
   )
 }
 
+type LoadedPart = Pick<LoadedLesson, 'opening' | 'problems' | 'fatal'> & { part: LoadedLesson['lesson']['part'] }
+
 async function readPart(
-  partFolder: string,
-  lessons: string[],
-  problems: SourceProblem[],
-): Promise<Pick<LoadedLesson, 'opening'> & { part: LoadedLesson['lesson']['part'] }> {
-  const id = basename(partFolder)
-  const path = join(partFolder, 'module.yaml')
-  const text = (await isFile(path)) ? await readFile(path, 'utf8') : null
-  if (text === null) {
-    problems.push({
-      file: '../module.yaml',
-      line: 1,
-      key: 'title',
-      message: `the part ${id} has no module.yaml`,
-      help: "Add one beside the lessons' folders: title: REST APIs with FastAPI",
-    })
-  }
-  const { data, lineOf } =
-    text === null ? { data: null, lineOf: () => 1 } : readYaml(text, partSchema, '../module.yaml', problems)
-  const part = { id, title: data?.title ?? id, order: orderOf(id) }
-  if (data?.opening === undefined) return { part }
+  { folder, part: place }: CourseLesson,
+  course: Course,
+  unlinked: Set<string>,
+): Promise<LoadedPart> {
+  const { id, order, module } = place
+  const fatal: SourceProblem[] = []
+  const own = module === null ? {} : await readModule(id, module, pathFrom(folder, module), fatal)
+  const part = { id, title: place.title ?? own.title ?? id, order }
+  const written = place.opening
+    ? { ...place.opening, file: pathFrom(folder, join(course.folder, 'course.yaml')) }
+    : own.opening
+  const problems = [...fatal]
+  if (written === undefined) return { part, problems, fatal }
+  const isBuiltIn = !place.opening && course.isListed && module!.startsWith(BUILT_IN_LESSONS + sep)
+  const { text, file, line } = written
+  const targets = { ...targetsOf(course, id, isBuiltIn), unlinked }
   return {
     part,
-    opening: await readOpening(data.opening, {
-      title: part.title,
-      file: '../module.yaml',
-      line: lineOf('opening') + 1,
-      lessons,
-      problems,
-    }),
+    problems,
+    fatal,
+    opening: await readOpening(text, { title: part.title, file, line, targets, problems }),
   }
 }
 
-/** Loads the settings of a course. `root` is the folder that contains lessons/. */
-export async function loadCourse(
-  root: string,
-): Promise<{ course: z.output<typeof courseSchema>; problems: SourceProblem[] }> {
-  const problems: SourceProblem[] = []
-  return { course: await readCourse(join(root, 'lessons'), problems), problems }
+/** Reads a part's module.yaml. `file`: its name in messages. */
+async function readModule(
+  id: string,
+  path: string,
+  file: string,
+  problems: SourceProblem[],
+): Promise<{ title?: string; opening?: { text: string; file: string; line: number } }> {
+  if (!isFile(path)) {
+    const help = "Add one beside the lessons' folders: title: REST APIs with FastAPI"
+    problems.push({ file, line: 1, key: 'title', message: `the part ${id} has no module.yaml`, help })
+    return {}
+  }
+  const { data, lineOf } = readYaml(await readFile(path, 'utf8'), partSchema, file, problems)
+  if (data === null) return {}
+  const { title, opening: text } = data
+  return text === undefined ? { title } : { title, opening: { text, file, line: lineOf('opening') + 1 } }
 }
 
-/** Reads lessons/course.yaml, which is optional. */
-async function readCourse(course: string, problems: SourceProblem[]): Promise<z.output<typeof courseSchema>> {
-  const path = join(course, 'course.yaml')
-  return (await isFile(path))
-    ? (readYaml(await readFile(path, 'utf8'), courseSchema, '../../course.yaml', problems).data ?? {})
-    : {}
-}
-
-/** The course's own sandbox-templates/, laid over those of the project. */
-async function readTemplates(course: string): Promise<Record<string, Files>> {
+/** The sandbox-templates/ of these folders. A later template replaces an earlier one of the same name. */
+async function readTemplates(roots: string[]): Promise<Record<string, Files>> {
   const templates: Record<string, Files> = {}
-  for (const root of [OWN_TEMPLATES, join(course, 'sandbox-templates')]) {
-    if (!(await isFolder(root))) continue
-    for (const name of await foldersIn(root)) templates[name] = baseOf(await readFiles(join(root, name), []))
+  for (const root of new Set(roots.map((one) => resolve(one, 'sandbox-templates')))) {
+    if (!isFolder(root)) continue
+    for (const name of foldersIn(root)) templates[name] = baseOf(await readFiles(join(root, name), []))
   }
   return templates
 }
@@ -179,7 +197,7 @@ const baseOf = (files: Files): Files =>
 export async function readFiles(folder: string, problems: SourceProblem[]): Promise<Files> {
   const files: Files = {}
   const walk = async (prefix: string): Promise<void> => {
-    for (const entry of await sorted(join(folder, prefix))) {
+    for (const entry of entriesIn(join(folder, prefix))) {
       const path = prefix === '' ? entry.name : `${prefix}/${entry.name}`
       if (entry.isDirectory()) await walk(path)
       else if (entry.isFile()) readInto(files, path, await readFile(join(folder, path)), problems)
@@ -199,20 +217,3 @@ function readInto(files: Files, path: string, bytes: Uint8Array, problems: Sourc
     problems.push({ file: path, line: 1, key: '', message: 'the file is not UTF-8 text', help: 'Save it as UTF-8.' })
   else files[path] = file
 }
-
-const sorted = async (folder: string) =>
-  (await readdir(folder, { withFileTypes: true }))
-    .filter((e) => !PASSED_OVER.test(e.name))
-    .sort((a, b) => (a.name < b.name ? -1 : 1))
-const foldersIn = async (folder: string): Promise<string[]> =>
-  (await sorted(folder)).filter((e) => e.isDirectory()).map((e) => e.name)
-const isFolder = (path: string): Promise<boolean> =>
-  stat(path).then(
-    (s) => s.isDirectory(),
-    () => false,
-  )
-const isFile = (path: string): Promise<boolean> =>
-  stat(path).then(
-    (s) => s.isFile(),
-    () => false,
-  )

@@ -6,6 +6,7 @@ import { listed, nearest } from '../../lab/problems.ts'
 import type { Extras } from './extras.ts'
 import { readFront, type Front } from './frontmatter.ts'
 import { imagesIn } from './images.ts'
+import type { LessonTargets } from './links.ts'
 import { renderProse } from './markdown.ts'
 import { namesOfChecks, readMutants } from './mutants.ts'
 import { filesUnder, overlay } from './overlay.ts'
@@ -13,14 +14,16 @@ import { readSitting } from './sitting.ts'
 import { slug } from './slug.ts'
 import type { Frontmatter } from './schema.ts'
 
-export interface ParseOptions {
+export interface ParseOptions extends LessonTargets {
   /** NN-part/NN-lesson */
   id: string
+  /** The lesson's place in its part. */
+  order: number
+  /** Replaces the title in the frontmatter. */
+  title?: string | undefined
   part: { id: string; title: string; order: number }
   /** The base projects by name: the folders of sandbox-templates/. */
   templates: Record<string, Files>
-  /** The ids of all lessons of the course. */
-  lessons: string[]
   /** The libraries that this text needs: see extras.ts. */
   extras: Extras
 }
@@ -42,17 +45,19 @@ const EMPTY: Frontmatter = {
  * Makes a lesson from the files of its folder (with paths relative to the folder). Never throws: errors are in
  * `problems`, also with relative paths. A lesson with problems must not be run or shown.
  */
-export function parseLesson(files: Files, { id, part, templates, lessons, extras }: ParseOptions): LoadedLesson {
+export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
+  const { id, order, title: retitled, part, templates, extras, ...lessonTargets } = options
   const problems: SourceProblem[] = []
   const front = readFront(textOf(files, 'lesson.md') ?? '', 'lesson.md', problems)
   const data = front.data ?? { ...EMPTY, title: id }
+  const title = retitled ?? data.title
   const template = readTemplate(data.template, templates, front, problems)
   const start = overlay(template ?? {}, filesUnder(files, 'start'))
   const solution = filesUnder(files, 'solution')
   const checks = Object.fromEntries(Object.entries(textsOf(files)).filter(([path]) => /^checks\/.+\.py$/.test(path)))
   const requests = data.requests.map(savedRequest)
   const faults: SavedFault[] = data.faults
-  const targets = { files: overlay(solution, start), requests, faults, lessons }
+  const targets = { files: overlay(solution, start), requests, faults, ...lessonTargets }
   const images = imagesIn(files)
   // Without its frontmatter, a lesson has no template, requests or faults, and without its template no files. Problems
   // that follow from this are not reported.
@@ -67,8 +72,9 @@ export function parseLesson(files: Files, { id, part, templates, lessons, extras
     checks: namesOfChecks(checks),
     services: lab?.services.map(({ name }) => name) ?? [],
   }
+  const inText: SourceProblem[] = []
   const { prose, steps, predictions } = renderProse(front.body, {
-    title: data.title,
+    title,
     file: 'lesson.md',
     line: front.bodyLine,
     targets,
@@ -76,13 +82,13 @@ export function parseLesson(files: Files, { id, part, templates, lessons, extras
     id,
     images,
     extras,
-    problems: following,
+    problems: inText,
   })
+  following.push(...inText)
   const mutants = readMutants(files, conditions.checks, problems)
   following.push(...labProblems.map((p) => ({ ...p, file: sourceOf(p.file, files, data.template) })))
   const { sitting, wrongRepairs } = front.data && lab ? readSitting(files, { id, start, lab, front }, problems) : {}
-  const { title, summary, objectives, minutes, open, seeds, points, guards, sources, runtime } = data
-  const order = orderOf(id.split('/').at(-1) ?? '')
+  const { summary, objectives, minutes, open, seeds, points, guards, sources, runtime } = data
   const lesson = {
     id,
     part,
@@ -112,13 +118,11 @@ export function parseLesson(files: Files, { id, part, templates, lessons, extras
     mutants,
     lab,
     problems,
+    fatal: problems.filter((problem) => !inText.includes(problem)),
     ...(wrongRepairs ? { wrongRepairs } : {}),
     ...(Object.keys(images).length === 0 ? {} : { images }),
   }
 }
-
-/** The number of a folder, by which it is sorted: 04-resilience -> 4. */
-export const orderOf = (folder: string): number => Number(/^\d+/.exec(folder)?.[0] ?? 0)
 
 function readTemplate(
   name: string | undefined,

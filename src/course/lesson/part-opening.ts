@@ -1,6 +1,7 @@
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { ProseSection } from '../../contract/lesson.ts'
 import { extrasFor } from './extras.ts'
+import type { LessonTargets } from './links.ts'
 import { renderProse } from './markdown.ts'
 
 export interface OpeningOptions {
@@ -9,8 +10,7 @@ export interface OpeningOptions {
   file: string
   /** The line of the file on which the text begins. */
   line: number
-  /** The ids of all lessons of the course. */
-  lessons: string[]
+  targets: LessonTargets
   problems: SourceProblem[]
 }
 
@@ -20,7 +20,7 @@ export interface OpeningOptions {
  */
 export async function readOpening(
   text: string,
-  { title, file, line, lessons, problems }: OpeningOptions,
+  { title, file, line, targets, problems }: OpeningOptions,
 ): Promise<ProseSection[]> {
   const { prose, steps, predictions } = renderProse(text, {
     title,
@@ -30,7 +30,7 @@ export async function readOpening(
     id: '',
     images: {},
     extras: await extrasFor(text),
-    targets: { files: {}, faults: [], requests: [], lessons },
+    targets: { files: {}, faults: [], requests: [], ...targets },
     conditions: { faults: [], requests: [], services: [], files: [], checks: [] },
   })
   const needsLab = steps.length > 0 || predictions.length > 0 || /\]\(panel:/.test(text)

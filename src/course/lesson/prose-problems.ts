@@ -65,6 +65,15 @@ function checkTokens(tokens: Token[], options: ProseOptions): void {
             : null
       if (wrong) report(wrong.message, wrong.help, below)
     })
+    hideEndsOfHiddenLinks(token)
+  }
+}
+
+function hideEndsOfHiddenLinks({ children }: Token): void {
+  let isHidden = false
+  for (const child of children ?? []) {
+    if (child.type === 'link_open') isHidden = child.hidden
+    if (child.type === 'link_close') child.hidden = isHidden
   }
 }
 

@@ -195,6 +195,33 @@ export const partSchema = z.strictObject({
   opening: text.optional().describe('What the part is about, in Markdown, for its own page'),
 })
 
+const lessonEntrySchema = z.strictObject({
+  lesson: text.describe('The lesson: one of yours, such as 01-hello, or a built-in one, such as faultline/timeouts'),
+  title: text.optional().describe('A title to show instead of its own'),
+})
+
+const partEntrySchema = z.strictObject({
+  part: text
+    .optional()
+    .describe(
+      'The part: a folder of yours, such as 01-caching, or a built-in one, such as faultline/resilience. Leave it out to make a new part from `title` and `lessons`',
+    ),
+  title: text.optional().describe("A title to show instead of the part's own"),
+  opening: text.optional().describe("An opening to show instead of the part's own, in Markdown"),
+  id: z
+    .string()
+    .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id has lower-case letters, digits and hyphens')
+    .optional()
+    .describe('For a new part: its name in addresses and badges, such as week-1. By default it is made from the title'),
+  lessons: z
+    .array(z.union([text, lessonEntrySchema]))
+    .min(1, 'the list is empty')
+    .optional()
+    .describe('Its lessons, in order: a list of names, or of {lesson, title}. By default, all that the part has'),
+  without: z.array(text).optional().describe('A list of lessons to leave out of the part, such as [bulkheads]'),
+})
+export type PartEntry = z.output<typeof partEntrySchema>
+
 export const courseSchema = z.strictObject({
   title: text.optional().describe('The course\'s name, such as "Distributed systems, autumn term"'),
   summary: text.optional().describe('What the course is about, in one or two sentences for its first page'),
@@ -213,7 +240,7 @@ export const courseSchema = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'With true, checks that the starter already passes are regression guards: they can cost points, but earn none',
+      'With true, checks that the starter already passes are regression guards: they can cost points, but earn none. By default, only built-in lessons have guards',
     ),
   reports: z
     .string()
@@ -231,4 +258,16 @@ export const courseSchema = z.strictObject({
     .describe(
       'Where learners report what is wrong or unclear: course@example.com, or https://github.com/YOU/COURSE/issues',
     ),
+  parts: z
+    .array(z.union([text, partEntrySchema]))
+    .min(1, 'the list is empty')
+    .optional()
+    .describe(
+      'The parts of the course, in order: a list of names, or of {part, title, lessons, without}. By default, the folders of lessons/',
+    ),
+  drafts: z
+    .array(text)
+    .optional()
+    .describe('A list of your own parts and lessons that are not in the course yet. Used with `parts`'),
 })
+export type CourseSettings = z.output<typeof courseSchema>

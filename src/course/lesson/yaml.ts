@@ -36,7 +36,7 @@ export function readYaml<S extends z.ZodObject>(
     return { data: null, lineOf }
   }
   const result = schema.safeParse(value ?? {})
-  const issues = result.error?.issues ?? []
+  const issues = (result.error?.issues ?? []).flatMap(withinUnion)
   const misspelt = issues.flatMap((issue) => (issue.code === 'unrecognized_keys' ? pythonCommandOf(issue, schema) : []))
   for (const issue of issues) {
     // The key exists but is misspelt, which is already reported.
@@ -44,6 +44,14 @@ export function readYaml<S extends z.ZodObject>(
     problems.push(...explain(issue, schema, file, (path) => lineOf(...path)))
   }
   return { data: result.data ?? null, lineOf }
+}
+
+/** Where a name may stand for a map, returns what is wrong with the form that the author chose. */
+function withinUnion(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+  if (issue.code !== 'invalid_union') return [issue]
+  const isOtherForm = ({ code, path }: z.core.$ZodIssue): boolean => code === 'invalid_type' && path.length === 0
+  const chosen = issue.errors.find((ofForm) => !ofForm.some(isOtherForm))
+  return chosen?.flatMap((one) => withinUnion({ ...one, path: [...issue.path, ...one.path] })) ?? [issue]
 }
 
 type UnknownKeys = Extract<z.core.$ZodIssue, { code: 'unrecognized_keys' }>
@@ -87,6 +95,7 @@ function explain(
 
 /** If YAML reads a number or a boolean where text is expected, quotes are missing. */
 function wordsFor(message: string): string {
+  if (message === 'Invalid input') return 'this is not a value that fits here'
   const [, wanted = '', got = ''] = /expected (\w+), received (\w+)$/.exec(message) ?? []
   if (wanted === 'string' && (got === 'number' || got === 'boolean'))
     return `a text is expected, and YAML reads this as a ${got}: put it in quotes`
@@ -107,6 +116,7 @@ function schemaAt(schema: z.core.$ZodType, path: Path): z.core.$ZodType | null {
 }
 
 function unwrap(schema: z.core.$ZodType): z.core.$ZodType {
+  if (schema instanceof z.ZodUnion) return schema.options.find((one) => one instanceof z.ZodObject) ?? schema
   const wrapped = schema instanceof z.ZodOptional || schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault
   return wrapped ? unwrap(schema.unwrap()) : schema
 }

@@ -8,7 +8,7 @@ import { contentsOf } from '../../../src/cli/autograder/contents.ts'
 import { courseCopy } from '../../../src/cli/autograder/course-copy.ts'
 import { writeFiles } from '../../../src/cli/autograder/folders.ts'
 import { refuseOther, writeAutograder } from '../../../src/cli/autograder/layout.ts'
-import { checkOptions, downloadUrl, lessonFolder } from '../../../src/cli/autograder/options.ts'
+import { checkOptions, downloadUrl, lessonFor } from '../../../src/cli/autograder/options.ts'
 import { TRAITS, type Platform } from '../../../src/cli/autograder/platforms.ts'
 import { NODE, script } from '../../../src/cli/autograder/scripts.ts'
 import { timeLimit } from '../../../src/cli/autograder/time-limit.ts'
@@ -36,7 +36,7 @@ const grader = { name: 'faultline-0123.tgz', sha256: '0123', bytes: new Uint8Arr
 
 /** Writes an autograder with a stand-in for the package. */
 async function write(dir: string, platform: Platform, more: Files = {}): Promise<string> {
-  const { manifest, files, loaded } = await contentsOf(path.join(dir, HELLO), platform)
+  const { manifest, files, loaded } = await contentsOf({ folder: path.join(dir, HELLO) }, platform)
   const out = path.join(dir, platform)
   writeAutograder({ manifest, files: { ...files, ...more }, starter: loaded.lesson.start, grader, url: '' }, out)
   return out
@@ -142,7 +142,7 @@ describe('what learners must not read', () => {
     expect(() => checkOptions({ autograder, withheld: 'grading' })).toThrow(
       /learners could read the checks and seeds, because/,
     )
-    await expect(contentsOf(ours('08-capstone/01-incident-drill'), autograder)).rejects.toThrow(
+    await expect(contentsOf({ folder: ours('08-capstone/01-incident-drill') }, autograder)).rejects.toThrow(
       /learners could read them/,
     )
   })
@@ -155,7 +155,11 @@ describe('what learners must not read', () => {
       'grading/01-hello/checks/test_more.py': '# one',
       'grading/02-hello/checks/test_more.py': '# two',
     })
-    const { manifest, files } = await contentsOf(path.join(dir, HELLO), 'gradescope', path.join(dir, 'grading'))
+    const { manifest, files } = await contentsOf(
+      { folder: path.join(dir, HELLO) },
+      'gradescope',
+      path.join(dir, 'grading'),
+    )
     expect(manifest.withheldSeeds).toEqual([101])
     expect(Object.entries(files).filter(([name]) => name.startsWith('withheld/'))).toEqual([
       ['withheld/01-part/01-hello/checks/test_more.py', '# one'],
@@ -179,10 +183,10 @@ describe('the options', () => {
   it('find a lesson by its path, its id or its name', () => {
     const dir = at(course(lesson(), lesson()))
     for (const given of [path.join(dir, HELLO), '01-part/01-hello', '01-hello', '01-hello/', HELLO]) {
-      expect(lessonFolder(dir, given), given).toBe(path.join(dir, HELLO))
+      expect(lessonFor(dir, given).folder, given).toBe(path.join(dir, HELLO))
     }
-    expect(() => lessonFolder(dir, undefined)).toThrow(/one lesson. Say which/)
-    expect(() => lessonFolder(dir, '01-helo')).toThrow(/Did you mean 01-hello/)
+    expect(() => lessonFor(dir, undefined)).toThrow(/one lesson. Say which/)
+    expect(() => lessonFor(dir, '01-helo')).toThrow(/Did you mean 01-hello/)
   })
 
   it('take only a public folder to download from', () => {

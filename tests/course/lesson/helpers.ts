@@ -44,6 +44,7 @@ export function lessonFiles(
 
 export const OPTIONS: ParseOptions = {
   id: '04-part/02-lesson',
+  order: 2,
   part: { id: '04-part', title: 'A part', order: 4 },
   templates: { base: BASE },
   lessons: ['04-part/01-lesson', '04-part/02-lesson'],

@@ -66,6 +66,7 @@ export const read = async (files: Files = QUIZ) =>
     id: '01-part/01-quiz',
     part: { id: '01-part', title: 'Part', order: 1 },
     templates: {},
+    order: 1,
     lessons: [],
     extras: await extrasFor(''),
   })

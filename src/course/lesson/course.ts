@@ -1,0 +1,133 @@
+import { readFileSync } from 'node:fs'
+import { basename, dirname, join, relative, resolve } from 'node:path'
+import type { SourceProblem } from '../../contract/lab.ts'
+import { BUILT_IN } from './built-in.ts'
+import { foldersIn, isFile, isFolder } from './disk.ts'
+import { outlineOf, type Available, type OutlineLesson, type OutlinePart } from './outline.ts'
+import { courseSchema, type CourseSettings } from './schema.ts'
+import { readYaml } from './yaml.ts'
+
+/** Finds out what a course consists of, without reading its lessons. */
+export const BUILT_IN_LESSONS = join(BUILT_IN, 'lessons')
+
+export interface Course {
+  /** The course's lessons/. */
+  folder: string
+  settings: CourseSettings
+  /** Whether course.yaml lists the parts. If not, the folders do. */
+  isListed: boolean
+  /** In the order of the course. */
+  lessons: CourseLesson[]
+  parts: OutlinePart[]
+  available: Available
+  /** Everything that is wrong in course.yaml. Their paths are relative to `folder`. */
+  problems: SourceProblem[]
+  /** Those of the problems that also prevent grading. */
+  fatal: SourceProblem[]
+}
+
+export interface CourseLesson extends OutlineLesson {
+  folder: string
+  order: number
+  part: CoursePart
+}
+
+export interface CoursePart {
+  id: string
+  order: number
+  /** The path of its module.yaml; null if course.yaml says all there is to say. */
+  module: string | null
+  /** What course.yaml puts in place of the module's title and opening. */
+  title?: string | undefined
+  opening?: { text: string; line: number } | undefined
+}
+
+/** Returns a course's lessons/, given that folder, the one that holds it, or the folder of one lesson. */
+export function lessonsFolder(courseDir: string): string {
+  if (isFile(join(courseDir, 'lesson.md'))) return join(courseDir, '..', '..')
+  return isFolder(join(courseDir, 'lessons')) ? join(courseDir, 'lessons') : courseDir
+}
+
+/** [D8] `courseDir`: as for lessonsFolder. Throws if there is no such folder. */
+export function readCourse(courseDir: string): Course {
+  const folder = lessonsFolder(courseDir)
+  const file = join(folder, 'course.yaml')
+  const text = isFile(file) ? readFileSync(file, 'utf8').replace(/^\uFEFF/, '') : ''
+  const fatal: SourceProblem[] = []
+  const { data, lineOf } = readYaml(text, courseSchema, 'course.yaml', fatal)
+  const settings = data ?? {}
+  const own = contentsOf(folder)
+  // The grader in an autograder comes without lessons.
+  const builtIn = isFolder(BUILT_IN_LESSONS) ? contentsOf(BUILT_IN_LESSONS) : { parts: [], lessons: [] }
+  const available = {
+    parts: { own: own.parts, builtIn: builtIn.parts },
+    lessons: { own: own.lessons, builtIn: builtIn.lessons },
+  }
+  const isListed = data ? data.parts !== undefined : /^["']?parts["']?\s*:/m.test(text)
+  const course = { folder, settings, isListed, available }
+  if (settings.parts === undefined) {
+    if (settings.drafts) fatal.push({ ...DRAFTS_ALONE, line: lineOf('drafts') })
+    const lessons = own.lessons.map((id) => byItsFolder(course, join(folder, id)))
+    return { ...course, lessons, parts: [], problems: fatal, fatal }
+  }
+  const { parts, problems, omissions } = outlineOf(settings, available, lineOf)
+  const lessons = parts
+    .filter((part) => part.lessons.length > 0)
+    .flatMap(({ id, isBuiltIn, entry, title, opening, lessons: its }, i) => {
+      const module = moduleOf(folder, id, isBuiltIn) ?? (title === undefined ? join(folder, id, 'module.yaml') : null)
+      const line = lineOf('parts', entry, 'opening') + 1
+      const part = {
+        id,
+        order: i + 1,
+        module,
+        title,
+        opening: opening === undefined ? undefined : { text: opening, line },
+      }
+      return its.map((one, at) => ({ ...one, folder: folderOf(folder, one), order: at + 1, part }))
+    })
+  return { ...course, lessons, parts, problems: [...problems, ...omissions], fatal: problems }
+}
+
+const DRAFTS_ALONE = {
+  file: 'course.yaml',
+  key: '',
+  message: '`drafts` needs `parts`',
+  help: 'List the parts of the course too, such as `parts: [01-basics]`.',
+}
+
+/** The lesson in a folder, with its place in the course. One that the course leaves out gets that of its folder. */
+export const lessonIn = (course: Course, folder: string): CourseLesson =>
+  course.lessons.find((one) => resolve(one.folder) === resolve(folder)) ?? byItsFolder(course, folder)
+
+function byItsFolder(course: Pick<Course, 'folder' | 'isListed'>, folder: string): CourseLesson {
+  const [name, partFolder] = [basename(resolve(folder)), dirname(resolve(folder))]
+  const id = basename(partFolder)
+  const module = course.isListed ? moduleOf(course.folder, id, true) : join(partFolder, 'module.yaml')
+  const part = { id, order: orderOf(id), module }
+  return { id: `${id}/${name}`, isBuiltIn: false, folder, order: orderOf(name), part }
+}
+
+/** The number of a folder, by which it is sorted: 04-resilience -> 4. */
+const orderOf = (folder: string): number => Number(/^\d+/.exec(folder)?.[0] ?? 0)
+
+/** Built-in lessons are named from the working directory if they lie within it, as in node_modules/faultline. */
+function folderOf(course: string, { id, isBuiltIn }: OutlineLesson): string {
+  if (!isBuiltIn) return join(course, id)
+  const near = relative('.', join(BUILT_IN_LESSONS, id))
+  return near.startsWith('..') ? join(BUILT_IN_LESSONS, id) : near
+}
+
+/** The course's own module.yaml replaces that of a built-in part. */
+const moduleOf = (course: string, part: string, isBuiltIn: boolean): string | null =>
+  [course, ...(isBuiltIn ? [BUILT_IN_LESSONS] : [])].map((root) => join(root, part, 'module.yaml')).find(isFile) ?? null
+
+/** The ids of the parts and lessons that have a folder in `folder`. */
+function contentsOf(folder: string): { parts: string[]; lessons: string[] } {
+  const folders = foldersIn(folder)
+  const lessons = folders
+    .flatMap((part) => foldersIn(join(folder, part)).map((name) => `${part}/${name}`))
+    .filter((id) => isFile(join(folder, id, 'lesson.md')))
+  const isPart = (name: string): boolean =>
+    lessons.some((id) => id.startsWith(`${name}/`)) || isFile(join(folder, name, 'module.yaml'))
+  return { parts: folders.filter(isPart), lessons }
+}
