@@ -186,7 +186,7 @@ function eachOther(begin: number, end: number, isSame: IsSame, visit: (at: numbe
   }
 }
 
-/** Node's Buffer compares several times as fast as a loop. */
+/** Node's Buffer compares several times as fast as the loops below, which take four words at a time. */
 type Native = Uint8Array & {
   compare(other: Uint8Array, otherFrom: number, otherTo: number, from: number, to: number): number
 }
@@ -200,7 +200,9 @@ function sameIn(bytes: Uint8Array, others: Uint8Array): IsSame {
   }
   const [a, b] = [wordsOf(bytes), wordsOf(others)]
   return (from, to) => {
-    for (let i = from >> 2, end = to >> 2; i < end; i++) if (a[i] !== b[i]) return false
+    for (let i = from >> 2, end = to >> 2; i < end; i += 4) {
+      if ((a[i]! ^ b[i]!) | (a[i + 1]! ^ b[i + 1]!) | (a[i + 2]! ^ b[i + 2]!) | (a[i + 3]! ^ b[i + 3]!)) return false
+    }
     return true
   }
 }
@@ -212,7 +214,9 @@ function zeroIn(bytes: Uint8Array): IsSame {
   }
   const words = wordsOf(bytes)
   return (from, to) => {
-    for (let i = from >> 2, end = to >> 2; i < end; i++) if (words[i] !== 0) return false
+    for (let i = from >> 2, end = to >> 2; i < end; i += 4) {
+      if (words[i]! | words[i + 1]! | words[i + 2]! | words[i + 3]!) return false
+    }
     return true
   }
 }

@@ -164,8 +164,16 @@ export class MachinePool {
 
   /** Takes a machine in its initial state, synchronously if one is idle. */
   take(): Machine | Promise<Machine> {
-    const machine = this.next()
+    const clean = this.idle.findLastIndex(({ isUsed }) => !isUsed)
+    const machine = clean < 0 ? this.next() : this.idle.splice(clean, 1)[0]!
     return machine instanceof Promise ? machine.then((made) => this.cleared(made)) : this.cleared(machine)
+  }
+
+  /** Resets one idle machine ahead of time, so that no start has to wait for that. Returns false if none needs it. */
+  resetOne(): boolean {
+    const used = this.idle.findLast(({ isUsed }) => isUsed)
+    if (used) this.cleared(used)
+    return used !== undefined
   }
 
   /** Resets a machine's memory to the baseline. */
@@ -187,8 +195,8 @@ export class MachinePool {
   }
 
   /**
-   * Returns a machine to the pool. Its memory is reset only when it is taken again, because the next program may need a
-   * larger image.
+   * Returns a machine to the pool. Its memory is not reset yet: somebody may be waiting for the next program, which may
+   * also need a larger image.
    */
   give(machine: Machine): void {
     if (this.packs.has(machine)) return this.packs.give(machine)

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { EngineMessage } from '../../src/contract/runtime.ts'
 import { DEFAULT_EPOCH, DEFAULT_LIMITS, type RunRequest } from '../../src/contract/run.ts'
 import { LiveRun } from '../../src/runtime/engine/live-run.ts'
@@ -9,7 +9,7 @@ import { factoryOf, get, lab, service, type Script } from '../kernel/fake-proces
 import { echoServer } from '../kernel/scripts.ts'
 
 /** A run on a wall clock under the test's control. It also advances by a millisecond with each turn. */
-function live(script: Script<any> = echoServer(), more: Partial<RunRequest> = {}) {
+function live(script: Script<any> = echoServer(), more: Partial<RunRequest> = {}, returns = false) {
   const state = { wall: 1000, slept: [] as number[], messages: [] as EngineMessage[], world: null as World | null }
   let wakes: (() => void)[] = []
   const run = new LiveRun(
@@ -57,6 +57,7 @@ function live(script: Script<any> = echoServer(), more: Partial<RunRequest> = {}
       },
     },
     () => state.wall,
+    returns,
   )
   const ended = run.run()
   return {
@@ -215,6 +216,34 @@ it('[Z4] a sitting tells a command at once, and all else four times a second', a
   expect([state.world!.log.events.some(({ kind }) => kind === 'http.response'), hasResponse()]).toEqual([true, false])
   await pass(250)
   expect(hasResponse()).toBe(true)
+  run.stop()
+  await ended
+})
+
+it.each([
+  { work: 100, atOnce: 0 },
+  { work: 600, atOnce: 1 },
+])('[C3] after $work ms of work for a command, $atOnce checkpoints delay the next one', async ({ work, atOnce }) => {
+  const { state, run, ended, next } = live(echoServer(), {}, true)
+  const rest = async (act: () => void) => {
+    const before = state.slept.length
+    act()
+    while (state.slept.length === before) await next()
+  }
+  while (state.slept.length === 0) await next()
+  const world = state.world!
+  const checkpoint = vi.spyOn(world, 'checkpoint')
+  const apply = world.apply.bind(world)
+  world.apply = (command) => {
+    state.wall += work
+    apply(command)
+  }
+  await rest(() => run.command(get('http://b:8000/')))
+  expect(checkpoint).toHaveBeenCalledTimes(atOnce)
+  // A second later nobody is waiting, and a checkpoint that was put off is taken.
+  state.wall += 1000
+  await rest(() => run.pace({ mode: 'paced', speed: 1 }))
+  expect(checkpoint).toHaveBeenCalledTimes(1)
   run.stop()
   await ended
 })

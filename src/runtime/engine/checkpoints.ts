@@ -9,6 +9,8 @@ export const CHECKPOINT_BYTES = 400e6
 const MOST = 60
 /** Replaying this many milliseconds of work is preferred to another checkpoint. */
 const NEAR = 50
+/** The same while somebody is waiting for the lab, which stands still during a checkpoint. */
+const NEAR_IF_AWAITED = 500
 /** The largest share of a lab's time for making checkpoints. */
 const SHARE = 0.015
 
@@ -46,6 +48,11 @@ export class Checkpoints {
   }
   get count(): number {
     return this.#kept.length
+  }
+
+  /** Whether a checkpoint can be put off while somebody is waiting for the lab. `work`: as for `look`. */
+  canWait(work: number): boolean {
+    return this.#last !== null && work - this.#last.work < NEAR_IF_AWAITED
   }
 
   /**

@@ -34,6 +34,8 @@ const BISECT = { runs: 150, ms: 120_000 }
 const CHECK_SLICE = 50
 /** The least milliseconds between two signs of life. A database's script asks for one with each statement. */
 const BETWEEN_SIGNS = 100
+/** How many milliseconds after a restart or the end of a run the interpreters that it has freed are reset. */
+const RESET_AFTER = 300
 
 const limitsOf = ({ limits: { memory } }: RunRequest): ProcessLimits => ({ memory, ticks: LIMITS.ticks, kills: true })
 
@@ -112,6 +114,7 @@ export class Engine {
         break
       case 'command':
         this.#live(message.runId)?.command(message.command)
+        if (message.command.type === 'restart') void this.#resetLater()
         break
       case 'pace':
         this.#live(message.runId)?.pace(message.pace)
@@ -189,6 +192,13 @@ export class Engine {
     const summary = await work
     if (this.#run === run) this.#run = null
     this.#host.post({ type: 'ended', runId: run.id, summary })
+    void this.#resetLater()
+  }
+
+  /** Prepares used interpreters for the next start, once nobody is waiting for the present one. */
+  async #resetLater(): Promise<void> {
+    await this.#host.sleep(RESET_AFTER).done
+    while (this.#pool.resetOne()) await this.#host.turn()
   }
 
   /**

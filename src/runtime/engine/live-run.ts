@@ -33,6 +33,8 @@ const MOST_STEPS = 10_000
  * The most virtual time in one slice at "as fast as possible", so that a lab with a heartbeat can still be controlled.
  */
 const MAX_SLICE_NS = 16e9
+/** For this many ms after a command or the start of a service, somebody is presumably waiting for the result. */
+const AWAITED = 250
 
 /** Runs a lab that somebody watches. It paces virtual time by the wall clock and applies commands between two steps. */
 export class LiveRun {
@@ -69,6 +71,7 @@ export class LiveRun {
   readonly #collects: boolean
   /** A command is among the events that the listener has not received. */
   #isUrgent = false
+  #awaitedUntil = 0
   #wake: () => void = () => {}
 
   constructor(
@@ -88,6 +91,7 @@ export class LiveRun {
     this.#world = makeWorld((event) => {
       if (event.seq >= this.#told) this.#events.push(event)
       if (event.kind === 'command') this.#isUrgent = true
+      if (event.kind === 'command' || event.kind === 'process.ready') this.#awaitedUntil = realNow() + AWAITED
       if (!isWire(event)) this.#lastTelling = event.seq
       if (this.#stop !== null && !this.isReturning && this.#pace.mode !== 'paused' && meets(event, this.#stop))
         this.#stoppedAt ??= event.seq
@@ -154,7 +158,7 @@ export class LiveRun {
       await this.#slice()
       const quiet = this.#quietMs()
       if (quiet === 0) this.#flush()
-      this.#timeTravel?.worked(this.#realNow() - begun)
+      this.#timeTravel?.worked(this.#realNow() - begun, begun < this.#awaitedUntil)
       if (this.#stopping) world.end('stopped', 'the run was stopped')
       if (!world.ended) await this.#rest(quiet)
     }

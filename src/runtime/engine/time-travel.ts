@@ -46,8 +46,10 @@ export class TimeTravel {
     this.#checkpoints.look(this.#world, 0, true)
   }
 
-  worked(ms: number): void {
+  /** `isAwaited`: somebody is waiting for what the lab does next. */
+  worked(ms: number, isAwaited = false): void {
     this.#work += ms
+    if (isAwaited && this.#checkpoints.canWait(this.#work)) return
     if (!this.#world.ended) this.#checkpoints.look(this.#world, this.#work)
   }
 
