@@ -2,10 +2,20 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { SourceProblem } from '../contract/lab.ts'
 import type { OutsideWorld } from '../contract/world.ts'
+import { catalogueOf, type CataloguePart } from '../course/lesson/catalogue.ts'
 import { BUILT_IN_LESSONS, readCourse, type Course, type CourseLesson } from '../course/lesson/course.ts'
 import { isFile, isFolder } from '../course/lesson/disk.ts'
 import { loadLesson, loadWorld, type LessonOnDisk } from '../course/lesson/load.ts'
-import { fullName, hasPrefix, lookUp, suggestionFor, type Library, type Named } from '../course/lesson/names.ts'
+import {
+  fullName,
+  hasPrefix,
+  lookUp,
+  PREFIX,
+  shortName,
+  suggestionFor,
+  type Library,
+  type Named,
+} from '../course/lesson/names.ts'
 import { listed } from '../lab/problems.ts'
 import { UsageError } from './errors.ts'
 
@@ -66,6 +76,21 @@ export function findPart(given: string, courseDir = '.'): LessonPlace[] {
   return (found.isBuiltIn ? lessons.builtIn : lessons.own)
     .filter((id) => id.startsWith(`${found.id}/`))
     .map((id) => ({ folder: path.join(found.isBuiltIn ? BUILT_IN_LESSONS : course.folder, id) }))
+}
+
+/** Returns the built-in parts with these names. `faultline` stands for all of them. */
+export function builtInParts(names: readonly string[]): CataloguePart[] {
+  const all = catalogueOf(readCourse(BUILT_IN_LESSONS))
+  const library = { own: [], builtIn: all.map(({ id }) => id) }
+  const parts = names.flatMap((name) => {
+    if (name === 'faultline' || name === PREFIX) return all
+    const [found] = lookUp(name, library)
+    if (found) return all.filter(({ id }) => id === found.id)
+    const near = suggestionFor(name, library)
+    const help = near ? `Did you mean ${near}?` : `The parts: ${listed(all.map(({ id }) => PREFIX + shortName(id)))}.`
+    throw new UsageError(`there is no built-in part ${name}. ${help}`)
+  })
+  return [...new Set(parts)]
 }
 
 /** Returns "Did you mean ...? " for a name that no lesson has, or ''. */

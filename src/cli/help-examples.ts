@@ -9,6 +9,7 @@ import { ROOT } from './system/paths.ts'
 export type Topic =
   | 'all'
   | 'check'
+  | 'lessons'
   | 'new'
   | 'author'
   | 'import'
@@ -73,8 +74,10 @@ export function examplesIn(dir: string): Record<Topic, string[]> {
       `npx faultline check ${lesson} --mutant ${mutant} --seeds 1,2`,
       `npx faultline check ${lesson} --quick --json`,
     ],
+    lessons: ['npx faultline lessons', 'npx faultline lessons faultline/resilience'],
     new: [
       'npx faultline new course my-course "REST APIs"',
+      'npx faultline new course my-course "Reliable services" --from faultline/resilience faultline/observability',
       `npx faultline new lesson ${part} "Say no well"`,
       `npx faultline new mutant ${lesson} "newest first"`,
     ],
@@ -84,6 +87,7 @@ export function examplesIn(dir: string): Record<Topic, string[]> {
     build: [
       'npx faultline build --out my-site',
       'npx faultline build --local --open',
+      'npx faultline build --no-solutions --out my-site',
       'npx faultline build --lms scorm --out my-course.zip',
       `npx faultline build --autograder gradescope --lesson ${lesson}`,
     ],

@@ -188,6 +188,11 @@ export const SUITES: Suite[] = [
     ],
   },
   {
+    name: 'chosen-lessons',
+    files: ['tests/cli/chosen-lessons.test.ts'],
+    dependsOn: [...LAB, 'lessons', 'src/cli', 'src/course/lesson'],
+  },
+  {
     name: 'class',
     files: ['tests/cli/grade/class.test.ts', 'tests/cli/grade/shards.test.ts'],
     dependsOn: [
@@ -258,6 +263,11 @@ export const SUITES: Suite[] = [
     name: 'browser-course-site',
     files: ['tests/browser/course-site.spec.ts', 'tests/browser/learning-platform.spec.ts'],
     dependsOn: [...PAGE, 'src/cli/lms', 'src/cli/site', 'src/course/lesson', 'tools/build.ts'],
+  },
+  {
+    name: 'browser-chosen-site',
+    files: ['tests/browser/chosen-site.spec.ts'],
+    dependsOn: [...PAGE, 'lessons', 'src/cli/lms', 'src/cli/site', 'src/course/lesson', 'tools/build.ts'],
   },
   {
     name: 'browser-preview',

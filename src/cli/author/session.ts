@@ -77,7 +77,7 @@ export class AuthorSession {
 
   async #show(loaded: LessonOnDisk): Promise<void> {
     const root = this.#chosenBy ?? this.#dir
-    if (loaded.problems.length === 0 || this.course === null) this.course = await siteCourse(root, [loaded])
+    if (loaded.problems.length === 0 || this.course === null) this.course = await siteCourse(root, { some: [loaded] })
   }
 }
 

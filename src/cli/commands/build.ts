@@ -24,6 +24,7 @@ export interface BuildCommand {
   lms?: PackageKind
   perLesson?: boolean
   local?: boolean
+  solutions?: boolean
   open?: boolean
 }
 
@@ -47,7 +48,7 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   const root = courseAt(dir)
   if (lms === undefined) refuseOther(out)
   else refuseOtherFile(out)
-  const course = await siteCourse(root)
+  const course = await siteCourse(root, { solutions: options.solutions })
   if (course.problems.length > 0)
     throw new UsageError('the course has problems, so no site was built:', course.problems)
   if (course.inPage.cards.length === 0)
@@ -55,6 +56,7 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   if (course.look.colour !== undefined)
     for (const line of correctionsOf(course.look.colour))
       process.stderr.write(`${path.join(root, 'lessons', 'course.yaml')}: ${line}\n`)
+  for (const note of course.notes) say(`${plain(note)}\n`)
   const archived = await archiveEditions(root, course.lessons)
   if (archived !== '') process.stderr.write(`${archived}\n`)
   const told = `${plain(course.look.title ?? 'The course')}, ${plural(course.inPage.cards.length, 'lesson')}: ${out}`

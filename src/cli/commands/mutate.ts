@@ -1,6 +1,5 @@
 import { HOME } from '../../contract/container.ts'
 import { availableParallelism } from 'node:os'
-import path from 'node:path'
 import { textOf, textsOf, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { DEFAULT_EPOCH } from '../../contract/run.ts'

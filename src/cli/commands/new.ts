@@ -1,10 +1,15 @@
 import { mkdir, readdir, stat, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { bytesOf, type Files } from '../../contract/files.ts'
-import { loadLesson } from '../../course/lesson/load.ts'
+import { isInstalled } from '../../course/lesson/built-in.ts'
+import type { Course } from '../../course/lesson/course.ts'
+import { isFile } from '../../course/lesson/disk.ts'
 import { namesOfChecks } from '../../course/lesson/mutants.ts'
+import { lookUp } from '../../course/lesson/names.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { OK, UsageError } from '../errors.ts'
+import { builtInParts, loadNamed, openCourse } from '../find-lessons.ts'
+import { addToList, partsText } from '../new/course-list.ts'
 import { courseText, mutantText, newLessonFiles, numbered, TO_FILL_IN } from '../new/skeleton.ts'
 import { say } from '../print.ts'
 
@@ -24,49 +29,84 @@ const IGNORED = [
 ]
 
 /**
- * `faultline new course DIR`: makes a course of one part with one lesson, which runs and can be checked at once. The
- * folder may have other files.
+ * `faultline new course DIR`: makes a course that can be checked and built at once: of the built-in parts in `from`, or
+ * of one new part with one lesson. The folder may have other files.
  */
-export async function newCourse(dir: string, title: string): Promise<number> {
+export async function newCourse(dir: string, title: string, from: string[] = []): Promise<number> {
   if (await isThere(path.join(dir, 'lessons')))
     throw new UsageError(
       `${dir} has a folder lessons/ already. Name another folder, so that nothing in this one is lost.`,
     )
-  const part = path.join(dir, 'lessons', numbered(title, []))
-  await writePart(part, title)
-  await writeAll(path.dirname(part), { 'course.yaml': courseText(title) })
+  const chosen = from.length > 0 ? partsText(builtInParts(from)) : ''
+  await writeAll(dir, { 'lessons/course.yaml': courseText(title) + chosen })
   // Ignores the output of npm and of other commands: sites are large, results name learners, and an issuer's keys are
   // secret.
   if (!(await isThere(path.join(dir, '.gitignore'))))
     await writeAll(dir, { '.gitignore': IGNORED.map((name) => `${name}\n`).join('') })
+  const there = path.relative('.', dir) === '' ? '' : `in ${dir}: `
+  if (chosen !== '') {
+    said(
+      path.join(dir, 'lessons', 'course.yaml'),
+      `choose the lessons in that file, and look at the site: ${there === '' ? '' : `cd ${dir} && `}npx faultline build --local --open`,
+    )
+    return OK
+  }
+  const part = path.join(dir, 'lessons', numbered(title, []))
+  await writePart(part, title)
   const lesson = path.join(part, '01-hello')
   await writeAll(lesson, newLessonFiles('Say hello'))
-  said(lesson, `${path.relative('.', dir) === '' ? '' : `in ${dir}: `}npx faultline check`)
+  said(lesson, `${there}npx faultline check`)
   return OK
 }
 
 /** `faultline new part TITLE`: adds a part to the course in lessons/. */
-export async function newPart(title: string, course: string): Promise<number> {
-  const part = path.join(course, numbered(named(title), await namesIn(course)))
+export async function newPart(title: string, folder: string): Promise<number> {
+  const course = listedCourse(folder)
+  // The new part must not get the id of a built-in one, which it would then add to.
+  const beside = [...(await namesIn(folder)), ...(course?.available.parts.builtIn ?? [])]
+  const part = path.join(folder, numbered(named(title), beside))
   await writePart(part, title)
+  if (course) listIn(course, ['parts'], path.basename(part))
   said(part, `npx faultline new lesson ${part} "Title"`)
   return OK
 }
 
-/** `faultline new lesson PART TITLE`: adds a lesson to a part. */
+/** `faultline new lesson PART TITLE`: adds a lesson to a part, which may be a built-in one. */
 export async function newLesson(part: string, title: string): Promise<number> {
   const folder = await partAt(part)
-  const lesson = path.join(folder, numbered(named(title), await namesIn(folder)))
+  const id = path.basename(path.resolve(folder))
+  const course = listedCourse(path.join(folder, '..'))
+  const builtIn = (course?.available.lessons.builtIn ?? []).filter((one) => path.dirname(one) === id)
+  const name = numbered(named(title), [...(await namesIn(folder)), ...builtIn.map((one) => path.basename(one))])
+  const lesson = path.join(folder, name)
   await writeAll(lesson, newLessonFiles(title))
+  const entry = course?.parts.find((one) => one.id === id)?.entry
+  if (course && entry !== undefined) listIn(course, ['parts', entry, 'lessons'], `${id}/${name}`)
   said(lesson, `npx faultline check ${lesson}`)
   return OK
 }
 
+/** The course in `folder`, if its course.yaml lists its parts. */
+function listedCourse(folder: string): Course | null {
+  const course = isFile(path.join(folder, 'course.yaml')) ? openCourse(folder) : null
+  return course?.isListed ? course : null
+}
+
+function listIn(course: Course, keys: (string | number)[], name: string): void {
+  if (addToList(course, keys, name)) say(`Added ${name} to ${path.join(course.folder, 'course.yaml')}.`)
+}
+
 /** `faultline new mutant LESSON NAME`: copies the solution's files, for the author to add one mistake. */
-export async function newMutant(lesson: string, name: string): Promise<number> {
+export async function newMutant(given: string, name: string): Promise<number> {
   const {
     lesson: { solution, checks },
-  } = await loadLesson(lesson)
+    folder: lesson,
+    chosenBy,
+  } = await loadNamed(given)
+  if (chosenBy !== undefined)
+    throw new UsageError(
+      `${given} is built in, so it cannot be changed. docs/teaching/COURSES.md explains how to teach a copy.`,
+    )
   const mutant = path.join(lesson, 'mutants', slug(named(name)))
   if (await isThere(mutant)) throw new UsageError(`${mutant} is there already. Choose another name.`)
   await writeAll(mutant, { ...solution, 'mutant.yaml': mutantText(namesOfChecks(checks).slice(0, 1), TO_FILL_IN) })
@@ -77,11 +117,14 @@ export async function newMutant(lesson: string, name: string): Promise<number> {
   return OK
 }
 
-/** Finds a part by its path, or by the name of its folder in lessons/. */
+/** Finds a part's folder by its path, or by the part's name. One that only course.yaml names has no folder yet. */
 async function partAt(part: string): Promise<string> {
   for (const folder of [part, path.join('lessons', part)])
     if (await isThere(path.join(folder, 'module.yaml'))) return folder
-  const known = (await namesIn('lessons')).filter((name) => /^\d/.test(name))
+  const ids = listedCourse('lessons')?.parts.map(({ id }) => id) ?? []
+  const [found, other] = lookUp(part, { own: [], builtIn: ids })
+  if (found && !other) return path.join('lessons', found.id)
+  const known = ids.length > 0 ? ids : (await namesIn('lessons')).filter((name) => /^\d/.test(name))
   throw new UsageError(
     `${part} is not a part of a course: it has no module.yaml. ${known.length > 0 ? `The parts here: ${known.join(', ')}` : 'Make one: npx faultline new part "Title"'}`,
   )
@@ -100,6 +143,10 @@ async function writePart(part: string, title: string): Promise<void> {
 }
 
 async function writeAll(folder: string, files: Files): Promise<void> {
+  if (isInstalled(folder))
+    throw new UsageError(
+      `${folder} is in the installed package, which an update replaces. Use a folder of your course.`,
+    )
   for (const [name, content] of Object.entries(files)) {
     const file = path.join(folder, name)
     await mkdir(path.dirname(file), { recursive: true })

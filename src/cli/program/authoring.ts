@@ -1,6 +1,7 @@
 import { Option, type Command } from 'commander'
 import type { AuthorCommand } from '../commands/author.ts'
 import type { CheckCommand } from '../commands/check.ts'
+import type { LessonsCommand } from '../commands/lessons.ts'
 import type { MutateCommand } from '../commands/mutate.ts'
 import { ending } from '../help-examples.ts'
 import { asCount, asPort, asSeeds } from '../options.ts'
@@ -14,7 +15,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .description(
       'Proves lessons on every seed: the starter fails, the solution passes, and each mutant fails exactly the checks that it names and shows its hint.',
     )
-    .argument('[path...]', 'lessons, or folders of lessons (default: lessons/)')
+    .argument('[path...]', 'lessons or parts, by their folders or their names (default: the whole course)')
     .option(...JSON_OPTION)
     .option('--seeds <list>', "use these seeds instead of the lesson's, such as 1,2,3", asSeeds)
     .option('--mutant <name>', 'check only this mutant')
@@ -31,6 +32,18 @@ export function addAuthoringCommands(program: Command, done: Done): void {
       done(await (await import('../commands/check.ts')).checkCommand(paths, options)),
     )
 
+  program
+    .command('lessons')
+    .summary('list the built-in lessons that a course can choose')
+    .description('Lists the built-in parts and lessons by the names that course.yaml uses, and those of your course.')
+    .argument('[part...]', 'describe the lessons of these built-in parts')
+    .option('--course <folder>', 'your course', '.')
+    .option(...JSON_OPTION)
+    .addHelpText('after', ending('lessons'))
+    .action(async (parts: string[], options: LessonsCommand) =>
+      done((await import('../commands/lessons.ts')).lessonsCommand(parts, options)),
+    )
+
   const make = program
     .command('new')
     .summary('create a course, a part, a lesson or a mutant')
@@ -42,9 +55,10 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .command('course')
     .description('Creates a course: a folder with lessons/, its first part and a lesson that runs.')
     .argument('<dir>', 'the folder, new or not; . is this one')
-    .argument('<title>', 'the title of its first part')
-    .action(async (dir: string, title: string) =>
-      done(await (await import('../commands/new.ts')).newCourse(dir, title)),
+    .argument('<title>', 'the title of the course, and of its first part')
+    .option('--from <part...>', 'start with these built-in parts instead; `faultline` stands for all of them')
+    .action(async (dir: string, title: string, { from }: { from?: string[] }) =>
+      done(await (await import('../commands/new.ts')).newCourse(dir, title, from)),
     )
   make
     .command('part')
@@ -77,7 +91,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .description(
       'Opens the page of a lesson in the browser, with the verdict on the starter, the solution and each mutant. Each save shows at once,\nand checks again only what it can have changed.',
     )
-    .argument('<lesson>', 'the folder of the lesson')
+    .argument('<lesson>', 'the folder or the name of the lesson')
     .addOption(
       new Option('--port <port>', 'the first port to try; if it is in use, the next free one')
         .argParser(asPort)
@@ -111,7 +125,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .description(
       'Derives wrong solutions from the right one of a lesson (a dropped timeout, a swallowed cancellation, a condition turned round, ...) and lists those that pass all checks.',
     )
-    .argument('<lesson>', 'the folder of the lesson')
+    .argument('<lesson>', 'the folder or the name of the lesson')
     .option('--most <n>', 'how many wrong solutions to try', asCount, 100)
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)
     .option(...JSON_OPTION)

@@ -32,15 +32,16 @@ export function addBuildCommand(program: Command, done: Done): void {
       '--per-lesson',
       'with --lms scorm: make each lesson a learning object (SCO) with its own score, instead of one for the course',
     )
+    .option('--no-solutions', 'for graded homework: leave out the solutions, and say what cannot be hidden')
     .option('--local', 'for this machine only: faster, but visitors from elsewhere would download more')
     .option('--open', 'serve it on this machine and open it, until you press Ctrl-C')
     .addOption(
       new Option('--autograder [platform]', 'make an autograder for one lesson instead (docs/teaching/AUTOGRADERS.md)')
         .choices(PLATFORMS)
         .preset('gradescope')
-        .conflicts(['lms', 'perLesson', 'local', 'open']),
+        .conflicts(['lms', 'perLesson', 'solutions', 'local', 'open']),
     )
-    .option('--lesson <dir>', 'with --autograder: the lesson to grade')
+    .option('--lesson <dir>', 'with --autograder: the lesson to grade, by its folder or its name')
     .option('--withheld <folder>', 'with --autograder gradescope: checks and seeds that learners do not get')
     .option('--download-from <url>', 'with --autograder github or classroom50: where you will publish the grader')
     .addHelpText('after', ending('build'))

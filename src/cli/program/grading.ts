@@ -45,7 +45,7 @@ export function addGradingCommands(program: Command, done: Done): void {
     )
     .requiredOption('--out <folder>', 'where the results go; work that is already graded there is not graded again')
     .option('--course <folder>', 'the course whose lessons they are for', '.')
-    .option('--lesson <dir>', 'all submissions are for this lesson')
+    .option('--lesson <dir>', 'all submissions are for this lesson, given by its folder or its name')
     .option(
       '--withheld <folder>',
       'a folder with grading.yaml (deadlines, penalties, extensions, overrides) and with checks that learners do not get',

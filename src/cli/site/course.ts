@@ -6,6 +6,7 @@ import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { readCourse } from '../../course/lesson/course.ts'
 import { textOfCourse } from '../../course/lesson/course-text.ts'
+import { withoutSolution } from '../../course/lesson/hide-solutions.ts'
 import { cardOf, jsonModule, lessonModule } from '../../course/lesson/page-modules.ts'
 import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
@@ -14,26 +15,37 @@ import { siteVersions } from '../editions/course.ts'
 import { problemsUnder, withoutRepeats } from '../find-lessons.ts'
 import { packagesOfCourse } from '../packages/course-packages.ts'
 import type { Look } from './branding.ts'
+import { noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
 import { worldScript } from './world-script.ts'
 
 /** A course in the form of the page: the data for its index.html, and the files beside it. */
 export interface SiteCourse {
   look: Look
-  /** The lessons that the site has. */
+  /** The lessons that the site has, with their solutions even if it has none. */
   lessons: Lesson[]
   inPage: CourseInPage
   files: Map<string, string | Uint8Array>
+  /** What the instructor should know about the site. */
+  notes: string[]
   /** Problems in the course. A lesson with problems is left out. */
   problems: SourceProblem[]
 }
 
-/** `root` is the folder that contains lessons/. `some`: use only these lessons. */
-export async function siteCourse(root: string, some?: LessonOnDisk[]): Promise<SiteCourse> {
+interface SiteOptions {
+  /** Use only these lessons. */
+  some?: LessonOnDisk[]
+  /** [D11] false: leave the solutions out. */
+  solutions?: boolean | undefined
+}
+
+/** `root` is the folder that contains lessons/. */
+export async function siteCourse(root: string, { some, solutions = true }: SiteOptions = {}): Promise<SiteCourse> {
   const read = readCourse(root)
   const { settings: course, folder } = read
   const all = some ?? (await loadLessons(root))
-  const text = textOfCourse(read, all)
   const whole = all.filter((one) => one.problems.length === 0)
+  const shown = solutions ? whole : whole.map(withoutSolution)
+  const text = textOfCourse(read, shown)
   const files = new Map<string, string | Uint8Array>()
   /**
    * Each name contains its content's hash, like everything in assets/, because hosts let browsers cache that folder for
@@ -47,7 +59,7 @@ export async function siteCourse(root: string, some?: LessonOnDisk[]): Promise<S
 
   const lessons: Record<string, string> = {}
   const worlds: Record<string, string> = {}
-  for (const one of whole) {
+  for (const one of shown) {
     const { lesson, images = {} } = one
     lessons[lesson.id] = add(lesson.id, lessonModule(one, text))
     const file = path.join(one.folder, 'world.ts')
@@ -77,6 +89,7 @@ export async function siteCourse(root: string, some?: LessonOnDisk[]): Promise<S
     lessons: published,
     files,
     inPage: { version, versions, ...inPage },
+    notes: [...noteOnLinks(whole), ...noteOnOrder(read), ...(solutions ? [] : notesOnSolutions(whole, shown))],
     problems: withoutRepeats([
       ...problemsUnder(folder, read.problems),
       ...all.flatMap((one) => problemsUnder(one.folder, one.problems)),

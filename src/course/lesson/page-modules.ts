@@ -1,5 +1,6 @@
 import type { Lesson, LessonCard, LoadedLesson } from '../../contract/lesson.ts'
 import type { CourseText } from './course-text.ts'
+import { withoutModelAnswers } from './hide-solutions.ts'
 
 /** The part of a lesson that a page needs for its card. Mutants are only for the author. */
 export const cardOf = ({ id, part, order, title, summary, minutes, points, guards, sitting }: Lesson): LessonCard => ({
@@ -23,9 +24,7 @@ export const lessonModule = (
     ...lesson,
     prose: prose.get(lesson.id),
     lab,
-    ...(lesson.sitting?.solutions === false
-      ? { sitting: { ...lesson.sitting, tasks: lesson.sitting.tasks.map((task) => ({ ...task, solution: [] })) } }
-      : {}),
+    ...(lesson.sitting?.solutions === false ? { sitting: withoutModelAnswers(lesson.sitting) } : {}),
     ...(variants
       ? { variants: variants.map((one, i) => ({ ...one.lesson, prose: ofVariants.get(lesson.id)?.[i], lab: one.lab })) }
       : {}),

@@ -149,7 +149,7 @@ function time(stores: LessonStores, page: PageActions): Command[] {
   ]
 }
 
-function files({ workspace, ui, folder }: LessonStores, page: PageActions): Command[] {
+function files({ lesson, workspace, ui, folder }: LessonStores, page: PageActions): Command[] {
   const { active, open, hold, files: all } = workspace.getState()
   const editing = canEdit(hold)
   const beside = (step: 1 | -1) => {
@@ -235,14 +235,18 @@ function files({ workspace, ui, folder }: LessonStores, page: PageActions): Comm
       enabled: editing && countEdited(workspace.getState()) > 0,
       run: () => page.confirmReset('all'),
     },
-    {
-      id: 'solution',
-      title: 'Compare with the solution…',
-      group: 'Files',
-      keys: 'Alt+S',
-      enabled: folder === null,
-      run: page.openSolution,
-    },
+    ...(lesson.hidesSolution
+      ? []
+      : [
+          {
+            id: 'solution',
+            title: 'Compare with the solution…',
+            group: 'Files',
+            keys: 'Alt+S',
+            enabled: folder === null,
+            run: page.openSolution,
+          } satisfies Command,
+        ]),
     {
       id: 'report',
       title: 'This step is wrong or unclear…',

@@ -83,7 +83,7 @@ function walk(event: React.KeyboardEvent<HTMLElement>): void {
 
 function FilesMenu() {
   const command = useCommand()
-  const { folder } = useLessonStores()
+  const { folder, lesson } = useLessonStores()
   const files = useWorkspace((workspace) => workspace.files)
   const active = useWorkspace((workspace) => workspace.active)
   const isActiveChanged = useWorkspace((workspace) => workspace.isChanged(workspace.active))
@@ -139,7 +139,7 @@ function FilesMenu() {
       onSelect: () => command('reset-all'),
     },
     'line',
-    ...(folder === null
+    ...(folder === null && !lesson.hidesSolution
       ? [
           {
             id: 'solution',
@@ -171,7 +171,7 @@ function FilesMenu() {
   ]
   return (
     <Menu label="Files" entries={entries}>
-      <IconButton label="Files: open, add, reset, compare" size="sm">
+      <IconButton label={`Files: open, add, reset${lesson.hidesSolution ? '' : ', compare'}`} size="sm">
         <ChevronDown />
       </IconButton>
     </Menu>

@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import * as z from 'zod'
+import type { Course, CourseLesson, CoursePart } from './course.ts'
+import { isFile } from './disk.ts'
+import { lookUp } from './names.ts'
+import { readYaml } from './yaml.ts'
+
+/** Describes the parts and lessons of a course from their frontmatter, which is much quicker than loading them. */
+export interface CataloguePart {
+  id: string
+  title: string
+  lessons: CatalogueLesson[]
+}
+
+export interface CatalogueLesson {
+  id: string
+  isBuiltIn: boolean
+  title: string
+  summary: string
+  minutes: number
+  /** The earlier built-in lessons that the text of a built-in lesson links to. */
+  buildsOn: string[]
+}
+
+const headSchema = z.looseObject({ title: z.string(), summary: z.string().catch(''), minutes: z.number().catch(0) })
+
+export function catalogueOf({ lessons, available }: Course): CataloguePart[] {
+  return [...Map.groupBy(lessons, ({ part }) => part.id).values()].map((its) => ({
+    id: its[0]!.part.id,
+    title: titleOf(its[0]!.part),
+    lessons: its.map((lesson) => describe(lesson, available.lessons.builtIn)),
+  }))
+}
+
+const textAt = (file: string | null): string =>
+  file !== null && isFile(file) ? readFileSync(file, 'utf8').replace(/^\uFEFF/, '') : ''
+
+const titleOf = ({ id, title, module }: CoursePart): string =>
+  title ?? readYaml(textAt(module), headSchema, '', []).data?.title ?? id
+
+function describe({ id, isBuiltIn, title, folder }: CourseLesson, builtIn: readonly string[]): CatalogueLesson {
+  const text = textAt(join(folder, 'lesson.md'))
+  const [, front = ''] = /^---\r?\n([\s\S]*?)\r?\n---\s*$/m.exec(text) ?? []
+  const head = readYaml(front, headSchema, '', []).data ?? { title: id, summary: '', minutes: 0 }
+  const linked = [...text.matchAll(/\]\(lesson:([^)]+)\)/g)].flatMap(([, name]) => lookUp(name!, { own: [], builtIn }))
+  const buildsOn = builtIn.includes(id) ? builtIn.filter((one) => one < id && linked.some((to) => to.id === one)) : []
+  return { id, isBuiltIn, title: title ?? head.title, summary: head.summary, minutes: head.minutes, buildsOn }
+}

@@ -1,0 +1,127 @@
+import { textsOf } from '../../contract/files.ts'
+import type { Lesson, LoadedLesson, ProseSection } from '../../contract/lesson.ts'
+import { NO_REPORT, type SittingRules } from '../../contract/sitting.ts'
+import { plainText } from './glossary.ts'
+
+/** [D11] Takes the solutions out of lessons, and finds what other files still show of them. */
+
+/** Shorter lines, such as `return None`, give nothing away. */
+const SHORTEST = 16
+const NOT_THE_WORK = /^(#|import |from \S+ import )/
+
+const squeezed = (text: string): string => text.replace(/\s+/g, ' ').trim()
+const joined = (texts: readonly string[]): string => squeezed(texts.join('\n'))
+const variantsOf = (loaded: LoadedLesson): Lesson[] => (loaded.variants ?? [loaded]).map(({ lesson }) => lesson)
+
+/** The lines that a learner has to write: those of the solution that the starter does not have. */
+function solutionLines({ start, solution, sitting }: Lesson): string[] {
+  const given = joined(Object.values(textsOf(start)))
+  const repairs = (sitting?.tasks ?? []).flatMap((task) => task.solution.map(({ after }) => after ?? ''))
+  const lines = [...Object.values(textsOf(solution)), ...repairs].flatMap((text) => text.split('\n')).map(squeezed)
+  return [...new Set(lines)].filter(
+    (line) => line.length >= SHORTEST && !NOT_THE_WORK.test(line) && !given.includes(line),
+  )
+}
+
+/** Returns the lesson without its solution, its mutants, and the hints that spell out code. */
+export function withoutSolution<L extends LoadedLesson>(loaded: L): L {
+  const { lesson, variants } = loaded
+  const lines = solutionLines(lesson)
+  const spellsOutCode = (hint: string): boolean =>
+    hint.includes('<figure class="code"') || lines.some((line) => plainText(hint).includes(line))
+  return {
+    ...loaded,
+    mutants: [],
+    wrongRepairs: [],
+    lesson: {
+      ...lesson,
+      // The names tell the page which files the learner is asked to change.
+      solution: Object.fromEntries(Object.keys(lesson.solution).map((path) => [path, ''])),
+      hidesSolution: true,
+      prose: lesson.prose.map((section) => ({ ...section, html: withoutHints(section.html, spellsOutCode) })),
+      ...(lesson.sitting ? { sitting: withoutModelAnswers(lesson.sitting) } : {}),
+    },
+    ...(variants ? { variants: variants.map(withoutSolution) } : {}),
+  }
+}
+
+/** The page marks a report by the service that it names, so that stays. */
+export const withoutModelAnswers = (sitting: SittingRules): SittingRules => ({
+  ...sitting,
+  solutions: false,
+  tasks: sitting.tasks.map((task) => ({
+    ...task,
+    solution: [],
+    ...(task.report ? { report: { ...NO_REPORT, service: task.report.service } } : {}),
+  })),
+})
+
+const HINT = '<details class="hint">'
+
+function withoutHints(html: string, isRemoved: (hint: string) => boolean): string {
+  const start = html.lastIndexOf(HINT)
+  if (start < 0) return html
+  const end = start + lengthOfDetails(html.slice(start))
+  const hint = html.slice(start, end)
+  // Going backwards reaches an inner hint before the one around it. The mark keeps it from being found again.
+  const kept = isRemoved(hint) ? '' : `\0${hint.slice(HINT.length)}`
+  return withoutHints(html.slice(0, start) + kept + html.slice(end), isRemoved).replaceAll('\0', HINT)
+}
+
+/** The length of the <details> with which `html` begins. It may contain others. */
+function lengthOfDetails(html: string): number {
+  let depth = 0
+  for (const { 0: tag, index } of html.matchAll(/<details\b|<\/details>/g)) {
+    depth += tag === '</details>' ? -1 : 1
+    if (depth === 0) return index + tag.length
+  }
+  return html.length
+}
+
+export const countHints = (prose: readonly ProseSection[]): number =>
+  prose.reduce((count, { html }) => count + html.split(HINT).length - 1, 0)
+
+/** A place in the site that has lines of a lesson's solution. */
+export interface Exposure {
+  /** The lesson that has them, and where. */
+  lesson: string
+  place: 'text' | 'checks' | 'starter'
+  lines: number
+}
+
+/** Lessons about one framework share a few lines by chance. So much of a solution is no chance. */
+const TELLING_SHARE = 1 / 3
+
+/**
+ * Returns a function that finds a lesson's solution in the `published` lessons, the fullest place first. `of`: how many
+ * lines there are to find.
+ */
+export function exposuresIn(published: readonly LoadedLesson[]): (lesson: Lesson) => { of: number; found: Exposure[] } {
+  const places = published.flatMap((loaded) => {
+    const all = variantsOf(loaded)
+    const place = (name: Exposure['place'], texts: string[]) => ({
+      lesson: loaded.lesson.id,
+      place: name,
+      text: joined(texts),
+    })
+    const conditions = all.map(({ steps, predictions }) => JSON.stringify([steps, predictions]))
+    return [
+      place('text', [...all.flatMap(({ prose }) => prose.map(({ html }) => plainText(html))), ...conditions]),
+      place(
+        'checks',
+        all.flatMap(({ checks }) => Object.values(checks)),
+      ),
+      place(
+        'starter',
+        all.flatMap(({ start }) => Object.values(textsOf(start))),
+      ),
+    ]
+  })
+  return (solved) => {
+    const wanted = solutionLines(solved)
+    const found = places
+      .map(({ lesson, place, text }) => ({ lesson, place, lines: wanted.filter((line) => text.includes(line)).length }))
+      .filter(({ lesson, lines }) => lines > 0 && (lesson === solved.id || lines >= TELLING_SHARE * wanted.length))
+    return { of: wanted.length, found: found.toSorted((a, b) => b.lines - a.lines) }
+  }
+}
