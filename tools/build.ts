@@ -6,11 +6,12 @@ import { PackStore } from '../src/cli/packs/store.ts'
 import { sourceDigest } from '../src/cli/versions.ts'
 import { makePackage } from './host/package.ts'
 import { hashFolder, listFiles, megabytes, replaceFolder, sha256File } from '../src/cli/system/files.ts'
-import { finishSite } from '../src/cli/site/finish-site.ts'
+import { finishSite, sizeOfFolder } from '../src/cli/site/finish-site.ts'
 import { isolatedPage } from '../src/cli/site/isolated-page.ts'
 import { exclusively } from './mutex.ts'
-import { packImage, refuseLargeFiles } from '../src/cli/site/pack-image.ts'
-import { ANY_COURSE_PAGE, CACHE, DIST, IMAGE, ROOT } from '../src/cli/system/paths.ts'
+import { isPackedOfEditor } from '../src/cli/site/pack-editor.ts'
+import { encodeXz } from '../src/cli/site/xz.ts'
+import { ANY_COURSE_PAGE, CACHE, DIST, EDITOR, IMAGE, ROOT } from '../src/cli/system/paths.ts'
 import { orExplain, setup } from './setup.ts'
 import { runStep, type Step } from './steps.ts'
 
@@ -22,18 +23,19 @@ const FILES = [
   'package-lock.json',
   'tools/build.ts',
   'tools/bundle-programs.ts',
-  'src/cli/site/finish-site.ts',
-  'src/cli/site/isolated-page.ts',
   'tools/redoc.ts',
-  'src/cli/site/compress.ts',
-  'src/cli/site/pack-image.ts',
   'public/sandbox/manifest.json',
 ]
+
+const PUBLIC = path.join(ROOT, 'public')
 
 const hashOf = (file: string): string => {
   const absolute = path.join(ROOT, file)
   return `${file} ${fs.existsSync(absolute) ? sha256File(absolute) : 'missing'}`
 }
+
+/** The manifests stand for the large files. */
+const hashOfPublic = (): string => hashFolder(PUBLIC, (name) => name === 'sandbox' || isPackedOfEditor(name))
 
 /** Always builds for production. A test runner sets NODE_ENV=test, which would give a development build. */
 async function bundlePage(config: InlineConfig): Promise<void> {
@@ -53,27 +55,30 @@ function pageStep(): Step {
     name: 'Page',
     inputs: [
       ...FOLDERS.map((folder) => hashFolder(path.join(ROOT, folder), (name) => name.endsWith('__pycache__'))),
-      hashFolder(path.join(ROOT, 'public'), (name) => name === 'sandbox'),
+      hashOfPublic(),
       ...FILES.map(hashOf),
       sourceDigest(),
       ...new PackStore().keys(),
     ],
-    outputs: ['index.html', 'isolated.html', 'host/files.json', 'sandbox/pyodide.mjs', 'sandbox/worker.js'].map(
-      (name) => path.join(DIST, name),
+    outputs: ['index.html', 'isolated.html', 'host/files.json', 'sandbox/worker.js'].map((name) =>
+      path.join(DIST, name),
     ),
     async run(progress) {
       const next = path.join(CACHE, 'dist')
-      await bundlePage({ build: { outDir: next, emptyOutDir: true } })
+      await bundlePage({ build: { outDir: next, emptyOutDir: true, copyPublicDir: false } })
+      fs.cpSync(PUBLIC, next, {
+        recursive: true,
+        filter: (file) => file !== IMAGE && !isPackedOfEditor(file),
+      })
       // The same page, for hosts that add the headers for cross-origin isolation.
       fs.writeFileSync(
         path.join(next, 'isolated.html'),
         isolatedPage(fs.readFileSync(path.join(next, 'index.html'), 'utf8')),
       )
       await addHost(path.join(next, 'host'))
-      await finishSite(next, progress)
+      await finishSite(next, { image: IMAGE, editor: EDITOR, target: 'local', variants: ['gz'] }, progress)
       replaceFolder(next, DIST)
-      const size = listFiles(DIST).reduce((sum, name) => sum + fs.statSync(path.join(DIST, name)).size, 0)
-      progress.note(`${megabytes(size)} in dist`)
+      progress.note(`${megabytes(sizeOfFolder(DIST))} in dist`)
     },
   }
 }
@@ -95,14 +100,14 @@ function pageForAnyCourseStep(): Step {
       ...FOLDERS.filter((folder) => folder !== 'lessons').map((folder) =>
         hashFolder(path.join(ROOT, folder), (name) => name.endsWith('__pycache__')),
       ),
-      hashFolder(path.join(ROOT, 'public'), (name) => name === 'sandbox'),
+      hashOfPublic(),
       ...FILES.map(hashOf),
     ],
     outputs: ['index.html', 'host/files.json', 'sandbox/worker.js'].map((name) => path.join(ANY_COURSE_PAGE, name)),
     async run() {
       const next = `${ANY_COURSE_PAGE}.next`
       await bundlePage({ mode: 'any-course', build: { outDir: next, emptyOutDir: true, copyPublicDir: false } })
-      fs.cpSync(path.join(ROOT, 'public'), next, { recursive: true, filter: (file) => file !== IMAGE })
+      fs.cpSync(PUBLIC, next, { recursive: true, filter: (file) => file !== IMAGE })
       await addHost(path.join(next, 'host'))
       replaceFolder(next, ANY_COURSE_PAGE)
     },
@@ -117,20 +122,16 @@ export async function buildPageForAnyCourse(): Promise<string> {
   return ANY_COURSE_PAGE
 }
 
-/** Compresses files for visitors from other machines. A browser on this machine takes the files as they are. */
+/** Makes dist/ as small to download as it can be, for visitors from other machines. */
 function packStep(): Step {
-  const image = path.join(DIST, path.basename(IMAGE))
   return {
     name: 'Packing for hosts',
-    inputs: [
-      hashOf('public/sandbox/manifest.json'),
-      hashOf('src/cli/site/pack-image.ts'),
-      hashOf('src/process/near-pointers.ts'),
-    ],
-    outputs: ['first.xz', 'manifest.json'].map((name) => path.join(image, name)),
+    inputs: [hashOf('public/sandbox/manifest.json'), hashFolder(path.join(ROOT, 'src/cli/site'))],
+    outputs: ['first.xz', 'manifest.json'].map((name) => path.join(DIST, 'sandbox', name)),
     async run(progress) {
-      progress.note(megabytes(await packImage(image)))
-      refuseLargeFiles(DIST)
+      const from = { image: IMAGE, editor: EDITOR }
+      await finishSite(DIST, { ...from, target: 'host', variants: ['gz', 'br'], xzOf: encodeXz }, progress)
+      progress.note(`${megabytes(sizeOfFolder(DIST))} in dist`)
     },
   }
 }

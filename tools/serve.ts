@@ -1,19 +1,19 @@
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { serve } from '../src/cli/site/serve.ts'
-import { DIST } from '../src/cli/system/paths.ts'
+import { UNPACKED_DIST } from '../src/cli/system/paths.ts'
 
-/** Serves dist/, or another folder, and prints its address. */
+/** Serves dist/ as `npm start` does, or another folder, and prints its address. */
 const { values } = parseArgs({
   options: {
     port: { type: 'string', default: '4173' },
-    root: { type: 'string', default: DIST },
+    root: { type: 'string' },
     base: { type: 'string', default: '/' },
     exact: { type: 'boolean', default: false },
   },
 })
 const server = await serve({
-  root: path.resolve(values.root),
+  root: values.root === undefined ? UNPACKED_DIST : path.resolve(values.root),
   port: Number(values.port),
   base: values.base,
   exact: values.exact,

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { announcement } from './announce.ts'
 import { build } from './build.ts'
-import { DIST } from '../src/cli/system/paths.ts'
+import { UNPACKED_DIST } from '../src/cli/system/paths.ts'
 import { serve } from '../src/cli/site/serve.ts'
 import { orExplain } from './setup.ts'
 
@@ -14,6 +14,6 @@ await orExplain('The start', async () => {
   if (!Number.isInteger(port) || port < 1 || port > 65535)
     throw new Error(`--port ${values.port}: a port is a number from 1 to 65535`)
   await build()
-  const server = await serve({ root: DIST, port })
+  const server = await serve({ root: UNPACKED_DIST, port })
   console.log(announcement(server, port))
 })

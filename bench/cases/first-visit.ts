@@ -1,5 +1,7 @@
+import path from 'node:path'
 import { chromium, type Browser } from 'playwright-core'
 import { serve } from '../../src/cli/site/serve.ts'
+import { IMAGE } from '../../src/cli/system/paths.ts'
 import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
 import { ourFirstVisit, peerFirstAnswer } from '../browser/chromium.ts'
 import { serveOver } from '../browser/network.ts'
@@ -30,7 +32,8 @@ export const bench: Bench = {
   async measure(rounds) {
     const browser = await chromium.launch({ executablePath: ensureChromium(), headless: true, args: CHROMIUM_FLAGS })
     const root = await makeSite()
-    const near = await serve({ root, port: 0 })
+    // As `npm start` serves the sandbox.
+    const near = await serve({ root: [path.dirname(IMAGE), root], port: 0 })
     const far = await serveOver(root, CONNECTION)
     /** The number of bytes that a visit has fetched until its first response. */
     const fetched: Record<string, number> = {}

@@ -47,6 +47,7 @@ export const bench: Bench = {
   budget: { text: '95', met: (line) => line.ours >= BUDGET },
   rounds: 3,
   browser: true,
+  forHosts: true,
   async measure(rounds) {
     const lighthouse = await load()
     const server = await serve({ root: DIST, port: 0 })

@@ -1,3 +1,5 @@
+import type { SiteFile } from '../lib/site-file.ts'
+
 /**
  * The sandbox image, from which every interpreter is made. Set-up writes it to public/sandbox. The runtime adapters
  * read it, from a folder or from the bytes that the page sends to the frame.
@@ -14,20 +16,15 @@ export interface ImageManifest {
   optional: ImageFile[]
   /**
    * Only in a build for hosts: the files that an engine needs first, packed into a single file (xz), one after the
-   * other.
+   * other. The site has them nowhere else.
    */
   first?: PackedFiles
 }
 
-export interface ImageFile {
+export interface ImageFile extends SiteFile {
   name?: string
-  path: string
-  size: number
-  sha256: string
-  /** The size of PATH.gz, if that exists. */
-  gz?: number
-  /** The number of parts into which the file is split: PATH.0 and so on. */
-  pieces?: number
+  /** Set if a site has this extension of the snapshot as differences from it (page-differences.ts). */
+  asDifferences?: boolean
 }
 
 /** `parts`: the names of the files and of the snapshot, in order. */

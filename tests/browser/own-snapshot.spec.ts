@@ -2,7 +2,6 @@ import { expect, test, type Page } from '@playwright/test'
 import fs from 'node:fs'
 import path from 'node:path'
 import { readSnapshot } from '../../src/process/memory-image.ts'
-import { LARGEST } from '../../src/cli/site/pack-image.ts'
 import { IMAGE } from '../../src/cli/system/paths.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { hashesInFreshThread } from '../runtime/hashes.ts'
@@ -51,12 +50,8 @@ test('[L1] a snapshot that does not fit is noticed; the browser makes its own, k
   readSnapshot(other).head[20]! ^= 0xff // the build id
   let fetched = 0
   await page.route('**/sandbox/snapshot.bin*', async (route) => {
-    const piece = Number(/\.(\d)\?/.exec(route.request().url())![1])
-    if (piece === 0) fetched++
-    await route.fulfill({
-      body: Buffer.from(other.subarray(piece * LARGEST, (piece + 1) * LARGEST)),
-      contentType: 'application/octet-stream',
-    })
+    fetched++
+    await route.fulfill({ body: Buffer.from(other), contentType: 'application/octet-stream' })
   })
   const code = await bundleWorker('tests/runtime/browser-entry.ts')
   await page.goto('/')

@@ -3,17 +3,13 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { packImage } from '../../src/cli/site/pack-image.ts'
-import { DIST } from '../../src/cli/system/paths.ts'
+import { encodeXz } from '../../src/cli/site/xz.ts'
+import { DIST, IMAGE } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { hashesInFreshThread, hashesOfRunsInFreshThread } from '../runtime/hashes.ts'
 import { runRequest, SINGLE } from '../runtime/labs.ts'
 
-/**
- * Visitors from other machines get the packed sandbox. The page treats this name as another machine, because it is not
- * localhost.
- */
-const HOST = 'far.localhost'
 const SEEDS = [1, 2]
 
 interface SandboxTests {
@@ -32,8 +28,8 @@ async function packedSite(): Promise<string> {
   const root = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-packed-'))
   fs.symlinkSync(path.join(DIST, 'assets'), path.join(root, 'assets'))
   fs.copyFileSync(path.join(DIST, 'index.html'), path.join(root, 'index.html'))
-  fs.cpSync(path.join(DIST, 'sandbox'), path.join(root, 'sandbox'), { recursive: true })
-  await packImage(path.join(root, 'sandbox'), 0)
+  fs.cpSync(path.join(DIST, 'sandbox/worker.js'), path.join(root, 'sandbox/worker.js'))
+  await packImage(IMAGE, path.join(root, 'sandbox'), { target: 'host', xzOf: (job) => encodeXz(job, 0) })
   return root
 }
 
@@ -49,7 +45,7 @@ test('[L1] a sandbox that came packed over a network: a run hashes as on Node, a
     page.on('request', (request) => {
       if (request.url().includes('/sandbox/')) fetched.push(path.basename(new URL(request.url()).pathname))
     })
-    await page.goto(`http://${HOST}:${server.port}/`)
+    await page.goto(server.url)
     await page.addScriptTag({ content: await bundleWorker('tests/runtime/browser-entry.ts') })
     const hashes = await page.evaluate(
       (seeds) => (globalThis as unknown as { sandboxTests: SandboxTests }).sandboxTests.hashes(seeds),

@@ -1,3 +1,6 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { addressesIn } from '../../src/page/app/offline/addresses.ts'
 import type { ImageManifest } from '../../src/process/image.ts'
 import { DIST } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
@@ -7,31 +10,27 @@ import { editorReady, servicesReady, SLOW } from './page.ts'
 test.use({ serviceWorkers: 'allow' })
 test.describe.configure({ timeout: 240_000 })
 
-/** Returns the parts of the sandbox that are not stored yet, except for packages that few programs import. */
-const missing = (page: Page): Promise<string[]> =>
-  page.evaluate(async () => {
-    const manifest = (await (await fetch('./sandbox/manifest.json')).json()) as ImageManifest
-    const parts = [...manifest.files, ...manifest.libs, ...(manifest.snapshot ? [manifest.snapshot] : [])].filter(
-      ({ path }) => !['rare.zip', 'cloud.zip'].includes(path),
-    )
-    const names = parts.flatMap(({ path, pieces, sha256 }) =>
-      (pieces === undefined ? [path] : Array.from({ length: pieces }, (_, i) => `${path}.${i}`)).map(
-        (name) => `sandbox/${name}?v=${sha256.slice(0, 12)}`,
-      ),
-    )
-    const stored = await Promise.all(
-      ['index.html', 'sandbox/worker.js', ...names].map(async (name) =>
-        (await caches.match(new URL(name, document.baseURI))) === undefined ? name : '',
-      ),
-    )
-    return stored.filter((name) => name !== '')
-  })
+/** Returns the files of the sandbox that are wanted, but not stored yet. */
+function missing(page: Page, isWanted: (address: string) => boolean): Promise<string[]> {
+  const manifest = JSON.parse(fs.readFileSync(path.join(DIST, 'sandbox/manifest.json'), 'utf8')) as ImageManifest
+  const names = ['worker.js', ...addressesIn(manifest)].filter(isWanted).map((name) => `sandbox/${name}`)
+  return page.evaluate(
+    async (names) => {
+      const stored = await Promise.all(names.map((name) => caches.match(new URL(name, document.baseURI))))
+      return names.filter((_, i) => stored[i] === undefined)
+    },
+    ['index.html', ...names],
+  )
+}
+
+const isRare = (address: string): boolean => /^(rare|cloud|optional)/.test(address)
 
 test('[K5] after one visit a lesson opens and its lab runs without a network', async ({ page }) => {
   const server = await serve({ root: DIST, port: 0 })
   await page.goto(`${server.url}#/lesson/01-rest-apis/01-first-endpoint`)
   await editorReady(page)
-  await expect.poll(() => missing(page), SLOW).toEqual([])
+  await expect.poll(() => missing(page, (name) => !isRare(name)), SLOW).toEqual([])
+  expect(await missing(page, isRare)).toContainEqual(expect.stringContaining('postgres'))
   await server.close()
   await page.goto(`${server.url}#/lesson/04-resilience/01-timeouts`)
   await page.reload()
@@ -40,6 +39,22 @@ test('[K5] after one visit a lesson opens and its lab runs without a network', a
   await servicesReady(page, 'orders', 'payments')
   await page.locator('article a[data-request="Show an order"]').first().click()
   await expect(page.getByText(/^200 OK/).first()).toBeVisible(SLOW)
+})
+
+test('[K5] after a second visit, a part that no lab has used yet works without a network', async ({ page }) => {
+  const server = await serve({ root: DIST, port: 0 })
+  await page.goto(server.url)
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, SLOW)
+  await page.goto(`${server.url}#/lesson/01-rest-apis/01-first-endpoint`)
+  await page.reload()
+  await editorReady(page)
+  await expect.poll(() => missing(page, () => true), SLOW).toEqual([])
+  await server.close()
+  await page.goto(`${server.url}#/lesson/07-models/01-serving`)
+  await page.reload()
+  await editorReady(page)
+  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+  await servicesReady(page, 'orders')
 })
 
 test('[K5] the page can be installed', async ({ page }) => {

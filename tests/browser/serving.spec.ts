@@ -1,4 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
+import path from 'node:path'
+import { sizeOfFolder } from '../../src/cli/site/finish-site.ts'
+import { listFiles } from '../../src/cli/system/files.ts'
 import { DIST } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
 import { servicesReady } from './page.ts'
@@ -47,20 +50,9 @@ test('the course index does not fetch the editor or the sandbox', async ({ page 
   expect(requested.filter((path) => /monaco|\/sandbox\//.test(path))).toEqual([])
 })
 
-test('the sandbox image comes whole, in pieces or packed', async ({ page }) => {
-  await page.goto('/')
-  const sizes = await page.evaluate(async () => {
-    const manifest = (await (await fetch('sandbox/manifest.json')).json()) as {
-      snapshot: { path: string; size: number; gz: number; pieces: number }
-    }
-    const { path, size, gz, pieces } = manifest.snapshot
-    let plain = 0
-    for (let i = 0; i < pieces; i++) plain += (await (await fetch(`sandbox/${path}.${i}`)).arrayBuffer()).byteLength
-    const packed = await (await fetch(`sandbox/${path}.gz`)).blob()
-    const unpacked = await new Response(packed.stream().pipeThrough(new DecompressionStream('gzip'))).arrayBuffer()
-    return { size, gz, plain, packed: packed.size, unpacked: unpacked.byteLength }
-  })
-  expect(sizes.plain).toBe(sizes.size)
-  expect(sizes.packed).toBe(sizes.gz)
-  expect(sizes.unpacked).toBe(sizes.size)
+test('[K13] dist/ has no file of the sandbox twice, and is smaller than 130 MB', () => {
+  const names = listFiles(path.join(DIST, 'sandbox')).filter((name) => !name.startsWith('worker.js'))
+  expect(new Set(names.map((name) => name.replace(/\.(gz|xz|br|\d)$/, ''))).size).toBe(names.length)
+  // Packs are the builder's own choice.
+  expect(sizeOfFolder(DIST) - sizeOfFolder(path.join(DIST, 'packages'))).toBeLessThan(130e6)
 })

@@ -3,7 +3,8 @@ import path from 'node:path'
 import { strToU8, unzipSync, zipSync, type Zippable } from 'fflate'
 import { hashFolder, listFiles, megabytes, sha256File, writeAtomic } from '../../src/cli/system/files.ts'
 import { fetchNpmPackage } from '../../src/cli/system/npm-package.ts'
-import { LOCK, ROOT } from '../../src/cli/system/paths.ts'
+import { EDITOR, LOCK, ROOT } from '../../src/cli/system/paths.ts'
+import type { EditorManifest, SiteFile } from '../../src/lib/site-file.ts'
 import type { Step } from '../steps.ts'
 import { wheelPath } from './fetch-wheels.ts'
 import { readLock, type LockedWheel } from '../../src/cli/packages/lock-file.ts'
@@ -13,7 +14,6 @@ import { isDropped } from './trim.ts'
 /**
  * Makes the files from which the editor knows Python, in a separate folder. The page loads them after everything else.
  */
-const EDITOR = path.join(ROOT, 'public', 'editor')
 const out = (name: string): string => path.join(EDITOR, name)
 
 const RUFF = {
@@ -32,7 +32,7 @@ export function editorStep(): Step {
   return {
     name: 'Python for the editor',
     inputs: [LOCK, ...own, ...Object.values(STAND_INS).map(standIn)].map(sha256File).concat(hashFolder(STUBS)),
-    outputs: ['pyright.js', 'ruff.js', 'ruff_wasm_bg.wasm', 'sources.zip', 'LICENSES.txt'].map(out),
+    outputs: ['pyright.js', 'ruff.js', 'ruff_wasm_bg.wasm', 'sources.zip', 'manifest.json', 'LICENSES.txt'].map(out),
     run(progress) {
       const ruff = fetchNpmPackage(RUFF)
       const pyright = fetchNpmPackage(PYRIGHT)
@@ -50,10 +50,18 @@ export function editorStep(): Step {
       )
       const archive = sourcesOf(readLock(), typeshed)
       writeAtomic(out('sources.zip'), archive)
+      const manifest: EditorManifest = { files: ['sources.zip', 'ruff_wasm_bg.wasm'].map(describe) }
+      writeAtomic(out('manifest.json'), JSON.stringify(manifest))
       progress.note(`sources and stubs ${megabytes(archive.length)}`)
     },
   }
 }
+
+const describe = (name: string): SiteFile => ({
+  path: name,
+  size: fs.statSync(out(name)).size,
+  sha256: sha256File(out(name)),
+})
 
 /** boto3 makes its clients and resources at run time, so no source has their methods. */
 const BOTO3 = {

@@ -46,7 +46,12 @@ export async function bundleWorker(entry: string = ENTRY): Promise<string> {
       write: false,
       target: 'es2024',
       modulePreload: false,
-      rolldownOptions: { input: entry, output: { format: 'iife', codeSplitting: false, entryFileNames: 'worker.js' } },
+      rolldownOptions: {
+        // Vite's helper for import() mentions import.meta, but never reads it in a single script.
+        checks: { emptyImportMeta: false },
+        input: entry,
+        output: { format: 'iife', codeSplitting: false, entryFileNames: 'worker.js' },
+      },
     },
   })
   const chunks = [output].flat().flatMap((one) => (one as Rolldown.RolldownOutput).output)

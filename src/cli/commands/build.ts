@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { plural } from '../../lib/plural.ts'
-import { finishSite } from '../site/finish-site.ts'
-import { listFiles, megabytes, replaceFolder, writeAtomic } from '../system/files.ts'
-import { keepPackedOnly } from '../site/pack-image.ts'
-import { Progress } from '../system/step-progress.ts'
+import { sizeOfFolder } from '../site/finish-site.ts'
+import { makeSite } from '../site/make-site.ts'
+import { unneededParts, type OptionalPart } from '../site/optional-parts.ts'
+import { megabytes, replaceFolder, writeAtomic } from '../system/files.ts'
 import { serve } from '../site/serve.ts'
 import { correctionsOf } from '../../course/lesson/palette.ts'
 import { archiveEditions } from '../editions/course.ts'
@@ -15,14 +15,13 @@ import { outlineOf } from '../lms/outline.ts'
 import { packageSite, refuseOtherFile, scosOfPackage, type PackageKind } from '../lms/package.ts'
 import { openInBrowser } from '../open/browser.ts'
 import { dim, plain, say, strong } from '../print.ts'
-import { packSandbox, pageForAnyCourse } from '../site/built-page.ts'
 import { siteCourse, type SiteCourse } from '../site/course.ts'
-import { pageFiles, type PlatformOfPage } from '../site/page.ts'
 
 export interface BuildCommand {
   out?: string
   lms?: PackageKind
   perLesson?: boolean
+  everything?: boolean
   local?: boolean
   solutions?: boolean
   open?: boolean
@@ -40,6 +39,7 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
     lms,
     out = lms === undefined ? 'site' : 'course.zip',
     perLesson = false,
+    everything = false,
     local = false,
     open = false,
   } = options
@@ -60,10 +60,12 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   const archived = await archiveEditions(root, course.lessons)
   if (archived !== '') process.stderr.write(`${archived}\n`)
   const told = `${plain(course.look.title ?? 'The course')}, ${plural(course.inPage.cards.length, 'lesson')}: ${out}`
+  const leftOut = everything ? [] : unneededParts(course.lessons, { isPackage: lms !== undefined })
   if (lms !== undefined) {
     const before = scosOfPackage(out)
-    await writePackage(course, path.resolve(out), lms, { local, perLesson })
+    await writePackage(course, path.resolve(out), lms, { local, perLesson, leftOut })
     say(`${told}, ${megabytes(fs.statSync(out).size)}. Upload it to your learning platform as a ${NAMES[lms]} package.`)
+    sayLeftOut(leftOut)
     if (lms === 'scorm') {
       const scos = scosOfPackage(out)
       say(`\n${adviceOn(scos)}`)
@@ -72,13 +74,18 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
     }
     return OK
   }
-  await makeSite(course, path.resolve(out), { local }, (folder) => replaceFolder(folder, path.resolve(out)))
-  const size = listFiles(out)
-    .filter((name) => !/\.(br|gz)$/.test(name))
-    .reduce((sum, name) => sum + fs.statSync(path.join(out, name)).size, 0)
+  await makeSite(course, path.resolve(out), { local, leftOut }, (folder) => replaceFolder(folder, path.resolve(out)))
+  const size = sizeOfFolder(out)
   say(`${told}, ${megabytes(size)}.${local ? '' : ' Any static host can serve this folder (docs/teaching/DEPLOY.md).'}`)
+  sayLeftOut(leftOut)
   if (open) await show(out)
   return OK
+}
+
+function sayLeftOut(parts: readonly OptionalPart[]): void {
+  if (parts.length === 0) return
+  say(`\nLeft out, because no lesson needs it:\n${parts.map(({ name }) => `  ${name}`).join('\n')}`)
+  say('If learners are to use these in projects of their own, build with --everything.')
 }
 
 const NAMES: Record<PackageKind, string> = { scorm: 'SCORM 1.2', cmi5: 'cmi5' }
@@ -87,11 +94,10 @@ function writePackage(
   course: SiteCourse,
   out: string,
   kind: PackageKind,
-  { local, perLesson }: { local: boolean; perLesson: boolean },
+  { local, perLesson, leftOut }: { local: boolean; perLesson: boolean; leftOut: readonly OptionalPart[] },
 ): Promise<void> {
   const outline = outlineOf(course)
-  return makeSite(course, out, { local, platform: { kind, course: outline.name } }, (folder) => {
-    keepPackedOnly(path.join(folder, 'sandbox'))
+  return makeSite(course, out, { local, leftOut, platform: { kind, course: outline.name } }, (folder) => {
     writeAtomic(out, packageSite(kind, outline, folder, { perLesson }))
   })
 }
@@ -120,51 +126,4 @@ function refuseOther(out: string): void {
   throw new UsageError(
     `${out} is not empty, and is no site of a course. Name another folder with --out, so that nothing in this one is lost.`,
   )
-}
-
-/** Builds the site beside `out`, and passes its folder to `finish`. */
-async function makeSite(
-  { look, inPage, files }: SiteCourse,
-  out: string,
-  { local, platform }: { local: boolean; platform?: PlatformOfPage },
-  finish: (folder: string) => void,
-): Promise<void> {
-  const { page, image } = await pageForAnyCourse()
-  const next = `${out}.next`
-  fs.rmSync(next, { recursive: true, force: true })
-  const progress = new Progress('Site')
-  try {
-    fs.cpSync(page, next, { recursive: true })
-    copySandbox(image, path.join(next, 'sandbox'))
-    const own = pageFiles((name) => fs.readFileSync(path.join(page, name), 'utf8'), {
-      look,
-      inPage,
-      added: [...files.keys()],
-      platform,
-    })
-    for (const [name, content] of [...files, ...own]) {
-      fs.mkdirSync(path.dirname(path.join(next, name)), { recursive: true })
-      fs.writeFileSync(path.join(next, name), content)
-    }
-    if (!local) {
-      // Brotli would take most of a minute, and few hosts serve such files. The page itself unpacks gzip.
-      await finishSite(next, progress, ['gz'])
-      await packSandbox(path.join(next, 'sandbox'))
-    }
-    finish(next)
-  } finally {
-    fs.rmSync(next, { recursive: true, force: true })
-    progress.end()
-  }
-}
-
-/** Only the command compiles packages, so the site does not need these. */
-const OF_COMMAND = new Set(['python_stdlib.zip', 'pyodide-lock.json'])
-
-function copySandbox(image: string, folder: string): void {
-  for (const name of listFiles(image)) {
-    if (OF_COMMAND.has(name)) continue
-    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
-    fs.copyFileSync(path.join(image, name), path.join(folder, name))
-  }
 }

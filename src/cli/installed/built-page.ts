@@ -1,5 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { messageOf } from '../../lib/error-message.ts'
+import { FIRST } from '../site/pack-image.ts'
+import { encodeXz, xzName, type XzJob } from '../site/xz.ts'
 import { DIST, IMAGE, ROOT } from './paths.ts'
 
 /** The package contains the finished page, which src/cli/site/built-page.ts builds in the project. */
@@ -7,12 +10,18 @@ export const pageFolders = (): Promise<string[]> => Promise.resolve([DIST, path.
 export const pageForAnyCourse = (): Promise<{ page: string; image: string }> =>
   Promise.resolve({ page: DIST, image: IMAGE })
 
-export async function packSandbox(folder: string): Promise<void> {
-  const packed = path.join(ROOT, 'first')
+/** Returns the xz files that the package contains, and makes the others if this machine has Python. */
+export async function xzOf(job: XzJob): Promise<string | null> {
+  const shipped = job.name === FIRST ? path.join(ROOT, 'first', FIRST) : path.join(ROOT, 'xz', xzName(job))
+  if (fs.existsSync(shipped)) return shipped
   // A package may have been made without this file. Visitors then fetch the parts one by one.
-  if (!fs.existsSync(packed)) return
-  const first = JSON.parse(fs.readFileSync(path.join(packed, 'first.json'), 'utf8')) as { path: string }
-  fs.copyFileSync(path.join(packed, first.path), path.join(folder, first.path))
-  const manifest = path.join(folder, 'manifest.json')
-  fs.writeFileSync(manifest, JSON.stringify({ ...(JSON.parse(fs.readFileSync(manifest, 'utf8')) as object), first }))
+  if (job.name === FIRST) return null
+  return encodeXz(job).catch((error: unknown) => {
+    if (!hasWarned)
+      process.stderr.write(`warning: the zip will be larger, because it needs Python for xz. ${messageOf(error)}\n`)
+    hasWarned = true
+    return null
+  })
 }
+
+let hasWarned = false

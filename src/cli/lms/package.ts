@@ -12,11 +12,6 @@ import { imsManifest, scosIn } from './scorm.ts'
 export type PackageKind = PlatformOfPage['kind']
 const MANIFEST: Record<PackageKind, string> = { scorm: 'imsmanifest.xml', cmi5: 'cmi5.xml' }
 
-/**
- * Compressed variants for web servers, which learning platforms do not use. Those of the sandbox are kept, because the
- * page itself requests them.
- */
-const FOR_SERVERS = /^(?!sandbox\/).*\.(gz|br)$/
 const COMPRESSED_ALREADY = /\.(gz|br|xz|png|woff2?)$|(^|\/)sources\.zip$/
 /** fflate writes local time. A fixed time makes the package of the same course identical each time. */
 const MTIME = new Date(1980, 0, 1)
@@ -32,10 +27,10 @@ export function packageSite(
   { perLesson = false } = {},
 ): Uint8Array {
   const launched = perLesson || kind === 'cmi5' ? outline.parts.flatMap(({ lessons }) => lessons) : []
-  const site = listFiles(folder).filter((name) => !FOR_SERVERS.test(name))
+  const site = listFiles(folder)
   const entries: Zippable = {}
   const add = (name: string, content: Uint8Array): void => {
-    entries[name] = [content, { level: COMPRESSED_ALREADY.test(name) ? 0 : 6, mtime: MTIME }]
+    entries[name] = [content, { level: COMPRESSED_ALREADY.test(name) ? 0 : 9, mtime: MTIME }]
   }
   // The manifest comes first, because platforms look for it first.
   add(MANIFEST[kind], Buffer.from(kind === 'scorm' ? imsManifest(outline, site, perLesson) : courseStructure(outline)))

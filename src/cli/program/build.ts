@@ -33,13 +33,14 @@ export function addBuildCommand(program: Command, done: Done): void {
       'with --lms scorm: make each lesson a learning object (SCO) with its own score, instead of one for the course',
     )
     .option('--no-solutions', 'for graded homework: leave out the solutions, and say what cannot be hidden')
+    .option('--everything', 'include PostgreSQL, the runtime for models and the other parts that no lesson needs')
     .option('--local', 'for this machine only: faster, but visitors from elsewhere would download more')
     .option('--open', 'serve it on this machine and open it, until you press Ctrl-C')
     .addOption(
       new Option('--autograder [platform]', 'make an autograder for one lesson instead (docs/teaching/AUTOGRADERS.md)')
         .choices(PLATFORMS)
         .preset('gradescope')
-        .conflicts(['lms', 'perLesson', 'solutions', 'local', 'open']),
+        .conflicts(['lms', 'perLesson', 'solutions', 'everything', 'local', 'open']),
     )
     .option('--lesson <dir>', 'with --autograder: the lesson to grade, by its folder or its name')
     .option('--withheld <folder>', 'with --autograder gradescope: checks and seeds that learners do not get')

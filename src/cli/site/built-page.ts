@@ -1,8 +1,8 @@
 import path from 'node:path'
 import { run } from '../bootstrap/run.mjs'
 import { UsageError } from '../errors.ts'
-import { ANY_COURSE_PAGE, DIST, IMAGE, ROOT } from '../system/paths.ts'
-import { packImage } from './pack-image.ts'
+import { ANY_COURSE_PAGE, IMAGE, ROOT, UNPACKED_DIST } from '../system/paths.ts'
+import { encodeXz, type XzSource } from './xz.ts'
 
 /**
  * In a copy of the source, the page is rebuilt if the sources have changed. The installed command has the finished
@@ -16,7 +16,7 @@ async function build(option: '--local' | '--any-course'): Promise<void> {
 /** Returns the folders with the files of a page that works for any course. */
 export async function pageFolders(): Promise<string[]> {
   await build('--local')
-  return [DIST]
+  return UNPACKED_DIST
 }
 
 /** Returns the folder of a page without a course, and that of the sandbox, which must lie beside it. */
@@ -25,5 +25,5 @@ export async function pageForAnyCourse(): Promise<{ page: string; image: string 
   return { page: ANY_COURSE_PAGE, image: IMAGE }
 }
 
-/** Packs the parts of the sandbox that a first visit waits for into a single file. */
-export const packSandbox = async (folder: string): Promise<void> => void (await packImage(folder))
+/** Makes the xz files that a site asks for. */
+export const xzOf: XzSource = (job) => encodeXz(job)

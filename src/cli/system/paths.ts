@@ -10,7 +10,11 @@ export const DIST = path.join(ROOT, 'dist')
  */
 export const ANY_COURSE_PAGE = path.join(CACHE, 'page')
 export const PYODIDE = path.join(ROOT, 'node_modules', 'pyodide')
-/** The sandbox image. It is git-ignored, and Vite copies it into dist/ like the rest of public/. */
+/** The sandbox image. It is git-ignored. A site has it compressed (src/cli/site/pack-image.ts). */
 export const IMAGE = path.join(ROOT, 'public', 'sandbox')
+/** The files from which the editor knows Python. They are git-ignored too. */
+export const EDITOR = path.join(ROOT, 'public', 'editor')
+/** The folders to serve to a browser on this machine: dist/, but with the large files uncompressed, which is faster. */
+export const UNPACKED_DIST = [path.join(ROOT, 'public'), DIST]
 export const WHEELS = path.join(CACHE, 'wheels')
 export const LOCK = path.join(ROOT, 'python', 'requirements.lock')

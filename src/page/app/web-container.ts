@@ -1,6 +1,6 @@
 import { auth, configureAPIKey, WebContainer } from '@webcontainer/api'
 import type { ImageManifest } from '../../process/image.ts'
-import { download } from '../../runtime/local/assets.ts'
+import { downloadImage } from '../../runtime/local/whole-image.ts'
 import { pageEnvironment } from '../../runtime/webcontainer/environment.ts'
 import { createWebContainerRuntime, type WebContainerRuntime } from '../../runtime/webcontainer/index.ts'
 import type { HostFiles } from '../../runtime/webcontainer/project.ts'
@@ -24,16 +24,13 @@ export async function createPageWebContainer(base: URL): Promise<WebContainerRun
 async function hostFilesFrom(base: URL): Promise<HostFiles> {
   const names = (await (await get(new URL('host/files.json', base))).json()) as string[]
   const manifest = (await (await get(new URL('sandbox/manifest.json', base))).json()) as ImageManifest
-  const programs = names.map(async (name) => [name, await (await get(new URL(`host/${name}`, base))).text()] as const)
-  const parts = [...manifest.files, ...manifest.libs, ...(manifest.snapshot ? [manifest.snapshot] : [])].map(
-    async (file) =>
-      [
-        `sandbox/${file.path}`,
-        new Uint8Array(await (await download(new URL('sandbox/', base).href, file)).arrayBuffer()),
-      ] as const,
-  )
+  const [programs, parts] = await Promise.all([
+    Promise.all(names.map(async (name) => [name, await (await get(new URL(`host/${name}`, base))).text()] as const)),
+    downloadImage(new URL('sandbox/', base).href, manifest),
+  ])
   return {
-    ...Object.fromEntries(await Promise.all([...programs, ...parts])),
+    ...Object.fromEntries(programs),
+    ...Object.fromEntries([...parts].map(([path, bytes]) => [`sandbox/${path}`, bytes])),
     'sandbox/manifest.json': JSON.stringify(manifest),
   }
 }

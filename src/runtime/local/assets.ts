@@ -1,4 +1,6 @@
 import type { BootProgress } from '../../contract/runtime.ts'
+import { contentOf } from '../../lib/decompress.ts'
+import { addressOf, leftOutMessage } from '../../lib/site-file.ts'
 import { MORE_FILE, RARE_ARCHIVES, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
 import { Download } from './download.ts'
 import { loadKeptSnapshot } from './snapshot-cache.ts'
@@ -7,8 +9,8 @@ import { loadKeptSnapshot } from './snapshot-cache.ts'
 export interface SandboxAssets {
   worker: Promise<string>
   manifest: Promise<ImageManifest>
-  /** The files that an engine needs first, either packed together or each as soon as it has arrived. */
-  first: Promise<Download | Part[]>
+  /** The files that an engine needs first: some or all one by one, and the others packed together. */
+  first: Promise<{ parts: Part[]; packed?: Download }>
   /** Files that most labs never read. They are fetched on the first call and kept. */
   rest(): Promise<Part[]>
   /** A file that few labs need, by its path. A failed download is repeated on the next call. */
@@ -23,13 +25,14 @@ export interface Part {
 /** Archives of libraries. The parts that every start imports are in the snapshot, so they can arrive later. */
 const ARCHIVES = new Set(['site.zip', 'stdlib.zip'])
 
-/** Downloads the sandbox image from `base`. The files are packed, unless they come from this machine. */
+/** Downloads the sandbox image from `base`. */
 export function downloadAssets(base: string, onProgress: (progress: BootProgress) => void): SandboxAssets {
   const worker = get(`${base}worker.js`).then((response) => response.text())
   const manifest = get(`${base}manifest.json`).then((response) => response.json() as Promise<ImageManifest>)
   const first = manifest.then(async (known) => {
     const kept = await loadKeptSnapshot(known)
-    if (known.first && !kept && !isNear()) return downloadPacked(base, known.first, onProgress)
+    const own = kept ? [{ name: 'snapshot', blob: Promise.resolve(kept) }] : []
+    if (known.first) return { parts: own, packed: downloadPacked(base, known.first, onProgress) }
     const files = [
       ...known.files.filter(
         (file) =>
@@ -41,7 +44,7 @@ export function downloadAssets(base: string, onProgress: (progress: BootProgress
     ]
     // The largest file is requested first. The others arrive before it is complete.
     const parts = fetchAll(base, kept || !known.snapshot ? files : [known.snapshot, ...files], onProgress)
-    return kept ? [...parts, { name: 'snapshot', blob: Promise.resolve(kept) }] : parts
+    return { parts: [...parts, ...own] }
   })
   // Errors are reported to those who await a part. Without this line, the failure of a part that nobody awaits would be
   // an unhandled rejection.
@@ -84,14 +87,11 @@ export function downloadAssets(base: string, onProgress: (progress: BootProgress
   }
 }
 
-function downloadPacked(
-  base: string,
-  { path, size, sha256 }: PackedFiles,
-  onProgress: (progress: BootProgress) => void,
-): Download {
+function downloadPacked(base: string, packed: PackedFiles, onProgress: (progress: BootProgress) => void): Download {
+  const { size } = packed
   let loaded = 0
   return new Download(
-    get(versioned(base, path, sha256)).then((response) => response.body!),
+    get(base + addressOf(packed)).then((response) => response.body!),
     (bytes) => {
       onProgress({ phase: 'download', loaded: Math.min((loaded += bytes), size), total: size })
     },
@@ -99,7 +99,7 @@ function downloadPacked(
 }
 
 function fetchAll(base: string, files: ImageFile[], onProgress: (progress: BootProgress) => void): Part[] {
-  const total = files.reduce((sum, file) => sum + (file.gz ?? file.size), 0)
+  const total = files.reduce((sum, file) => sum + (file.xz ?? file.gz ?? file.size), 0)
   let loaded = 0
   const report = (bytes: number): void => {
     loaded += bytes
@@ -112,7 +112,7 @@ function fetchAll(base: string, files: ImageFile[], onProgress: (progress: BootP
   })
 }
 
-async function get(url: string): Promise<Response> {
+export async function get(url: string): Promise<Response> {
   let response: Response
   try {
     response = await fetch(url)
@@ -125,26 +125,20 @@ async function get(url: string): Promise<Response> {
   return response
 }
 
-/** A URL that a cache may keep for ever. */
-const versioned = (base: string, path: string, sha256: string): string => `${base}${path}?v=${sha256.slice(0, 12)}`
-
-/** Downloads one file of the image in the form that the build gave it: whole, in pieces or packed. */
+/** Downloads one file of the image, and decompresses it if the build has compressed it. */
 export async function download(
   base: string,
   file: ImageFile,
   report: (bytes: number) => void = () => {},
 ): Promise<Blob> {
-  const { path, sha256, pieces } = file
-  // Without pieces, only the .gz exists.
-  const isWhole = pieces !== 0 && (isNear() || !('DecompressionStream' in globalThis))
-  if (file.gz === undefined || isWhole) {
-    const names = pieces === undefined ? [path] : Array.from({ length: pieces }, (_, i) => `${path}.${i}`)
+  if (file.leftOut !== undefined) throw new Error(leftOutMessage(file.leftOut))
+  const response = await get(base + addressOf(file))
+  if (file.gz === undefined && file.xz === undefined) {
     // The data goes directly from the network to the blob, without passing through this thread.
-    const blobs = await Promise.all(names.map(async (name) => (await get(versioned(base, name, sha256))).blob()))
-    report(file.gz ?? file.size)
-    return blobs.length === 1 ? blobs[0]! : new Blob(blobs)
+    const blob = await response.blob()
+    report(file.size)
+    return blob
   }
-  const response = await get(versioned(base, `${path}.gz`, sha256))
   const counted = response.body!.pipeThrough(
     new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
       transform(chunk, controller) {
@@ -153,33 +147,5 @@ export async function download(
       },
     }),
   )
-  return new Response(await unpacked(counted)).blob()
+  return contentOf(file, counted)
 }
-
-/**
- * Unpacks a stream while it arrives. A host may already have decompressed it (Content-Encoding), which the first bytes
- * show.
- */
-async function unpacked(
-  stream: ReadableStream<Uint8Array<ArrayBuffer>>,
-): Promise<ReadableStream<Uint8Array<ArrayBuffer>>> {
-  const reader = stream.getReader()
-  const { value: head, done } = await reader.read()
-  const whole = new ReadableStream<Uint8Array<ArrayBuffer>>({
-    start(controller) {
-      if (done) controller.close()
-      else controller.enqueue(head)
-    },
-    async pull(controller) {
-      const next = await reader.read()
-      if (next.done) controller.close()
-      else controller.enqueue(next.value)
-    },
-    cancel: (reason) => reader.cancel(reason),
-  })
-  const isGzip = head !== undefined && head[0] === 0x1f && head[1] === 0x8b
-  return isGzip ? whole.pipeThrough(new DecompressionStream('gzip')) : whole
-}
-
-/** Whether this machine itself serves the page. Then unpacking would take longer than copying. */
-const isNear = (): boolean => /^(localhost|127\.|\[::1\])/.test(location.hostname)

@@ -4,7 +4,7 @@ import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
 import { lackingIn } from './browser-support.ts'
 import { downloadAssets, type Part, type SandboxAssets } from './assets.ts'
-import { Download } from './download.ts'
+import type { Download } from './download.ts'
 import { openFrame } from './frame.ts'
 import { judgeCount } from './judge-count.ts'
 import { keepSnapshot } from './snapshot-cache.ts'
@@ -65,16 +65,16 @@ export function createLocalRuntime(base: string): SandboxRuntime {
             assets
               .rare(archive)
               .then((part) => sendParts(port, [part]))
-              .catch((error: unknown) => port.postMessage({ type: 'lost', name: archive, reason: String(error) }))
+              .catch((error: unknown) => port.postMessage({ type: 'lost', name: archive, reason: messageOf(error) }))
           } else handlers.message(message)
         }
         void awaited.then(() => {
           if (!ready) port.postMessage({ type: 'hurry' })
         })
         port.postMessage({ type: 'manifest', manifest })
-        const first = await assets.first
-        if (first instanceof Download) await sendPacked(port, first)
-        else await sendParts(port, first)
+        const { parts, packed } = await assets.first
+        await sendParts(port, parts)
+        if (packed) await sendPacked(port, packed)
       }
       begin().catch(failDownload)
     })

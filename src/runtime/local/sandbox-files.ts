@@ -1,5 +1,6 @@
-import type { Archive, ImageManifest } from '../../process/image.ts'
+import type { Archive, ImageFile, ImageManifest } from '../../process/image.ts'
 import { blobArchive } from './blob-archive.ts'
+import { swapDifferences } from './page-differences.ts'
 import { unpack } from './unpack.ts'
 
 /**
@@ -26,6 +27,7 @@ export class Parts {
   readonly #manifest = Promise.withResolvers<ImageManifest>()
   readonly #begun = Promise.withResolvers<Uint8Array<ArrayBuffer>>()
   #packed: ReadableStreamDefaultController<Uint8Array> | null = null
+  #hasKeptSnapshot = false
   hurried = false
 
   get manifest(): Promise<ImageManifest> {
@@ -38,6 +40,8 @@ export class Parts {
       this.#manifest.resolve((message as Extract<PartMessage, { type: 'manifest' }>).manifest)
     else if (message.type === 'part') {
       const { name, blob } = message as Extract<PartMessage, { type: 'part' }>
+      // A snapshot that comes before the packed files is this browser's own, and takes the place of theirs.
+      if (name === SNAPSHOT) this.#hasKeptSnapshot = true
       this.#part(name).resolve(blob)
     } else if (message.type === 'lost') {
       const { name, reason } = message as Extract<PartMessage, { type: 'lost' }>
@@ -72,6 +76,15 @@ export class Parts {
     return { bytes, arriving: whole.then(() => {}) }
   }
 
+  /** The pages for programs that need more than the snapshot; null if the interpreter has to make them. */
+  async more(file: ImageFile): Promise<Uint8Array | null> {
+    const pages = await this.bytes(file.path)
+    if (!file.asDifferences) return pages
+    if (this.#hasKeptSnapshot) return null
+    swapDifferences(pages, await this.bytes(SNAPSHOT))
+    return pages
+  }
+
   async module(name: string): Promise<Record<string, unknown>> {
     const source = new Blob([await this.#part(name).promise], { type: 'text/javascript' })
     return import(/* @vite-ignore */ URL.createObjectURL(source)) as Promise<Record<string, unknown>>
@@ -90,7 +103,9 @@ export class Parts {
             stream,
             manifest,
             (name, whole) => this.#part(name).resolve(whole),
-            (_name, begun) => this.#begun.resolve(begun),
+            (_name, begun) => {
+              if (!this.#hasKeptSnapshot) this.#begun.resolve(begun)
+            },
           ),
         )
         .catch((error: unknown) => {

@@ -1,4 +1,5 @@
 import { XzReadableStream } from 'xz-decompress'
+import { releaseDecoder } from '../../lib/decompress.ts'
 import type { ImageManifest } from '../../process/image.ts'
 import { lengthBeforePages, MEASURE } from '../../process/memory-image.ts'
 import { swapNearPointers } from '../../process/near-pointers.ts'
@@ -40,14 +41,9 @@ export async function unpack(
   while (!(await reader.read()).done) {
     /* the end of the packed stream */
   }
-  forgetDecoder()
+  releaseDecoder(XzReadableStream)
 }
 
 /** Whether the first `length` bytes of a snapshot contain everything but its pages. */
 const hasBegun = (snapshot: Uint8Array, length: number): boolean =>
   length >= MEASURE && length >= lengthBeforePages(snapshot)
-
-/** Releases the decoder, which would otherwise keep 64 MB for another stream. There is none. */
-function forgetDecoder(): void {
-  Object.assign(XzReadableStream, { _moduleInstance: undefined, _moduleInstancePromise: undefined })
-}

@@ -35,6 +35,7 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
     libs,
     manifest.snapshot ? parts.snapshot() : null,
   ])
+  const more = manifest.files.find((file) => file.path === MORE_FILE)
   const image: SandboxImage = {
     manifest,
     loadPyodide: loader['loadPyodide'] as LoadPyodide,
@@ -48,7 +49,7 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
     rest: null,
     rare: { 'rare.zip': null, 'cloud.zip': null },
     arriving: snapshot && snapshot.arriving,
-    more: manifest.files.some((file) => file.path === MORE_FILE) ? parts.bytes(MORE_FILE) : null,
+    more: more ? parts.more(more) : null,
     async fetchRare(archive) {
       askForRare(archive)
       image.rare[archive] = await parts.bytes(archive)

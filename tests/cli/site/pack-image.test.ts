@@ -1,14 +1,19 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { gzipSync } from 'node:zlib'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { gunzipSync } from 'node:zlib'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { listFiles, sha256 } from '../../../src/cli/system/files.ts'
+import { unneededParts } from '../../../src/cli/site/optional-parts.ts'
+import { packImage } from '../../../src/cli/site/pack-image.ts'
+import type { Packing } from '../../../src/cli/site/packing.ts'
+import { encodeXz } from '../../../src/cli/site/xz.ts'
+import { addressesIn } from '../../../src/page/app/offline/addresses.ts'
 import type { ImageManifest } from '../../../src/process/image.ts'
 import { packSnapshot, PAGE, readSnapshot, type MemoryImage } from '../../../src/process/memory-image.ts'
 import { download } from '../../../src/runtime/local/assets.ts'
+import { Parts } from '../../../src/runtime/local/sandbox-files.ts'
 import { unpack } from '../../../src/runtime/local/unpack.ts'
-import { addCompressedSizes } from '../../../src/cli/site/compress.ts'
-import { listFiles, sha256 } from '../../../src/cli/system/files.ts'
-import { cutImage, keepPackedOnly, LARGEST, packImage, refuseLargeFiles } from '../../../src/cli/site/pack-image.ts'
+import { downloadImage } from '../../../src/runtime/local/whole-image.ts'
 import { tempFolder } from '../../tools/temp.ts'
 
 const bytes = (length: number, seed: number) => Uint8Array.from({ length }, (_, i) => (i * i + seed) >> 3)
@@ -34,25 +39,33 @@ const CONTENT: Record<string, Uint8Array> = {
   'libs/core.so': bytes(130_000, 5),
   'libs/core.pyc': bytes(10, 6),
   'snapshot.bin': snapshot(50, 7),
-  'more.bin': bytes(300, 8),
+  'more.bin': snapshot(60, 8),
+  'optional/postgres/program.wasm': bytes(200_000, 9),
 }
 
 function image(content = CONTENT): string {
   const entry = (name: string) => ({
-    name: name.replace('libs/', ''),
+    name: name.replace(/^libs\/|^optional\/|(?<=snapshot)\.bin/, ''),
     path: name,
     size: content[name]!.length,
     sha256: sha256(content[name]!),
   })
   const names = Object.keys(content)
   const manifest = {
-    files: names.filter((name) => !/libs|snapshot/.test(name)).map(entry),
+    files: names.filter((name) => !/libs|optional|snapshot/.test(name)).map(entry),
     libs: names.filter((name) => name.startsWith('libs/')).map(entry),
-    optional: [],
+    optional: names.filter((name) => name.startsWith('optional/')).map(entry),
     packages: [],
     snapshot: entry('snapshot.bin'),
   }
   return tempFolder({ ...content, 'manifest.json': JSON.stringify(manifest) })
+}
+
+/** Returns the folder sandbox/ of a site. */
+async function site(target: Packing['target'], more: Partial<Packing> = {}): Promise<string> {
+  const folder = tempFolder({ 'worker.js': '', 'snapshot.bin.0': 'of an earlier build' })
+  await packImage(image(), folder, { target, xzOf: (job) => encodeXz(job, 1), ...more })
+  return folder
 }
 
 const manifestOf = (folder: string) =>
@@ -68,8 +81,7 @@ const arriving = (packed: Uint8Array) =>
   })
 
 it('packs what an engine needs to begin, code first and the memory last, and each file comes out as it was', async () => {
-  const folder = image()
-  await packImage(folder, 1)
+  const folder = await site('host')
   const manifest = manifestOf(folder)
   const packed = fs.readFileSync(path.join(folder, manifest.first!.path))
   expect([packed.length, sha256(packed)]).toEqual([manifest.first!.size, manifest.first!.sha256])
@@ -80,67 +92,119 @@ it('packs what an engine needs to begin, code first and the memory last, and eac
     manifest,
     (name, whole) => came.set(name, whole),
     (_name, bytes) => {
-      expect(came.has('snapshot.bin')).toBe(false)
+      expect(came.has('snapshot')).toBe(false)
       begun.push(readSnapshot(bytes))
     },
   )
   // An interpreter can be created while its memory is still arriving.
   expect(begun.map(({ size, tablePlaces, head }) => [size, tablePlaces, head.length])).toEqual([[50 * PAGE, 1, 8]])
-  expect([...came.keys()]).toEqual(['pyodide.asm.wasm', 'core.so', 'pyodide.asm.mjs', 'core.pyc', 'snapshot.bin'])
-  for (const [name, whole] of came) expect(sha256(whole), name).toBe(sha256(CONTENT[name] ?? CONTENT[`libs/${name}`]!))
+  expect([...came.keys()]).toEqual(['pyodide.asm.wasm', 'core.so', 'pyodide.asm.mjs', 'core.pyc', 'snapshot'])
+  for (const [name, whole] of came)
+    expect(sha256(whole), name).toBe(sha256(CONTENT[name] ?? CONTENT[`libs/${name}`] ?? CONTENT[`${name}.bin`]!))
 })
 
 it('half of it is an error, not half a sandbox', async () => {
-  const folder = image()
-  await packImage(folder, 1)
+  const folder = await site('host')
   const packed = fs.readFileSync(path.join(folder, 'first.xz'))
   await expect(unpack(arriving(packed.subarray(0, packed.length / 2)), manifestOf(folder), () => {})).rejects.toThrow()
 })
 
-it('cuts what a host would refuse for its size, and packs the same from the pieces', async () => {
-  const memory = snapshot(LARGEST / PAGE, 7)
-  const folder = image({ ...CONTENT, 'snapshot.bin': memory })
-  expect(() => refuseLargeFiles(folder)).toThrow('snapshot.bin: larger than 25 MiB')
-  cutImage(folder)
-  refuseLargeFiles(folder)
-  expect(manifestOf(folder).snapshot?.pieces).toBe(2)
-  expect(['snapshot.bin.0', 'snapshot.bin.1'].map((name) => fs.statSync(path.join(folder, name)).size)).toEqual([
-    LARGEST,
-    memory.length - LARGEST,
-  ])
-  await packImage(folder, 0)
-  let came = new Uint8Array()
-  await unpack(arriving(fs.readFileSync(path.join(folder, 'first.xz'))), manifestOf(folder), (name, whole) => {
-    if (name === 'snapshot.bin') came = whole
-  })
-  expect(sha256(came)).toBe(sha256(memory))
-})
+const BASE = 'https://host.example/'
 
-it('can leave only what is packed, and the page still gets every file, also from its own machine', async () => {
-  const folder = image()
-  for (const name of ['stdlib.zip', 'libs/core.so', 'snapshot.bin'])
-    fs.writeFileSync(path.join(folder, `${name}.gz`), gzipSync(CONTENT[name]!))
-  addCompressedSizes(folder)
-  keepPackedOnly(folder)
-  expect(listFiles(folder).sort()).toEqual([
-    'libs/core.pyc',
-    'libs/core.so.gz',
-    'manifest.json',
-    'more.bin',
-    'pyodide.asm.mjs',
-    'pyodide.asm.wasm',
-    'site.zip',
-    'snapshot.bin.gz',
-    'stdlib.zip.gz',
-  ])
-  vi.stubGlobal('location', { hostname: 'localhost' })
-  vi.stubGlobal('fetch', async (url: string) => new Response(fs.readFileSync(path.join(folder, new URL(url).pathname))))
+/** Serves a folder to `fetch`, with the first byte of each response in a chunk of its own. */
+function host(folder: string, change: (body: Uint8Array, name: string) => Uint8Array = (body) => body): void {
+  vi.stubGlobal('fetch', async (url: string) => {
+    const name = new URL(url).pathname
+    const body = change(fs.readFileSync(path.join(folder, name)), name)
+    return new Response(
+      new ReadableStream({
+        start(controller) {
+          for (const chunk of [body.subarray(0, 1), body.subarray(1)]) controller.enqueue(new Uint8Array(chunk))
+          controller.close()
+        },
+      }),
+    )
+  })
   onTestFinished(() => {
     vi.unstubAllGlobals()
   })
-  const { files, libs, snapshot: memory } = manifestOf(folder)
-  for (const file of [...files, ...libs, memory!])
-    expect(sha256(new Uint8Array(await (await download('http://localhost/', file)).arrayBuffer())), file.path).toBe(
-      file.sha256,
-    )
+}
+
+const hashOf = async (blob: Promise<Blob>): Promise<string> => sha256(new Uint8Array(await (await blob).arrayBuffer()))
+
+describe('[K13] a site has each file of the sandbox once', () => {
+  const LATER = ['more.bin', 'optional/postgres/program.wasm', 'site.zip', 'stdlib.zip']
+
+  it.each([
+    ['local', Object.keys(CONTENT).map((name) => `${name}.gz`)],
+    ['host', ['first.xz', ...LATER.map((name) => `${name}.gz`)]],
+    ['platform', ['first.xz', ...LATER.map((name) => `${name}.xz`)]],
+  ] as const)('for the target %s, and the service worker knows them all', async (target, names) => {
+    const folder = await site(target)
+    expect(listFiles(folder)).toEqual([...names, 'manifest.json', 'worker.js'].sort())
+    expect(
+      addressesIn(manifestOf(folder))
+        .map((address) => address.split('?')[0])
+        .sort(),
+    ).toEqual([...names].sort())
+  })
+
+  it.each([
+    ['local', 'sends files as they are', undefined],
+    ['host', 'sends files as they are', undefined],
+    [
+      'host',
+      'declares .gz as an encoding',
+      (body: Uint8Array, name: string) => (name.endsWith('.gz') ? gunzipSync(body) : body),
+    ],
+  ] as const)('the page gets them all from a %s site whose host %s', async (target, _, change) => {
+    const folder = await site(target)
+    host(folder, change)
+    const manifest = manifestOf(folder)
+    const came = new Map([...(await downloadImage(BASE, manifest))].map(([name, whole]) => [name, sha256(whole)]))
+    for (const file of manifest.optional) came.set(file.path, await hashOf(download(BASE, file)))
+    expect(came).toEqual(new Map(Object.entries(CONTENT).map(([name, whole]) => [name, sha256(whole)])))
+  })
+
+  it('the engine restores the further memory of a package from its differences', async () => {
+    const folder = await site('platform')
+    host(folder)
+    const manifest = manifestOf(folder)
+    const more = manifest.files.find((file) => file.path === 'more.bin')!
+    expect(await hashOf(download(BASE, more))).not.toBe(more.sha256)
+    const parts = new Parts()
+    for (const message of [
+      { type: 'manifest', manifest },
+      { type: 'part', name: more.path, blob: await download(BASE, more) },
+      { type: 'packed', bytes: fs.readFileSync(path.join(folder, 'first.xz')) },
+      { type: 'packed', bytes: null },
+    ])
+      parts.take(message)
+    expect(sha256((await parts.more(more))!)).toBe(more.sha256)
+  })
+
+  it('without xz, a package has to do with gzip', async () => {
+    const folder = await site('platform', { xzOf: async () => null })
+    host(folder)
+    for (const file of manifestOf(folder).files) expect(await hashOf(download(BASE, file))).toBe(file.sha256)
+  })
+
+  it.each(['host', 'platform'] as const)('a file that is cut off or replaced on a %s is an error', async (target) => {
+    const folder = await site(target)
+    const [file] = manifestOf(folder).optional
+    for (const change of [
+      (body: Uint8Array) => body.subarray(0, body.length >> 1),
+      () => Buffer.from('<!doctype html>'),
+    ]) {
+      host(folder, change)
+      await expect(download(BASE, file!)).rejects.toThrow('program.wasm arrived incomplete or damaged')
+    }
+  })
+
+  it('[K14] a file that is left out says what it belongs to, and the way out', async () => {
+    const folder = await site('host', { leftOut: unneededParts([], { isPackage: false }) })
+    expect(listFiles(folder).filter((name) => name.startsWith('optional/'))).toEqual([])
+    expect(addressesIn(manifestOf(folder)).join()).not.toContain('postgres')
+    await expect(download(BASE, manifestOf(folder).optional[0]!)).rejects.toThrow(/without PostgreSQL.*--everything/)
+  })
 })

@@ -6,6 +6,9 @@
  * one. So an online page is always the newest, and each page gets only files of its own version. Offline, the page is
  * the last version that was stored completely.
  */
+import type { ImageManifest } from '../../../process/image.ts'
+import { addressesIn } from './addresses.ts'
+
 interface Page {
   version: string
   /** The script that index.html loads first. Its name identifies the version. */
@@ -93,20 +96,25 @@ async function fetched(request: Request, event: ExtendableEvent): Promise<Respon
 
 async function store(url: string, response: Response): Promise<void> {
   const cache = await caches.open(LABS)
-  if (url.endsWith('/sandbox/manifest.json')) await dropOldParts(cache, await response.clone().text())
+  if (/\/(editor|sandbox)\/manifest\.json$/.test(url)) await dropOldParts(cache, url, response.clone())
   // If the cache is full, labs need the network as before.
   await cache.put(url, response).catch(() => {})
 }
 
-/** Deletes parts of the sandbox that the newest manifest does not list. */
-async function dropOldParts(cache: Cache, manifest: string): Promise<void> {
-  for (const { url } of await cache.keys()) {
-    const part = /\/sandbox\/.*[?&]v=([0-9a-f]{12})$/.exec(url)?.[1]
-    if (part !== undefined && !manifest.includes(part)) await cache.delete(url)
-  }
+/**
+ * Deletes the files of a manifest's folder that it does not list in that form. Earlier versions stored the sandbox's
+ * files uncompressed too, and the editor's without a hash.
+ */
+async function dropOldParts(cache: Cache, address: string, response: Response): Promise<void> {
+  const manifest = (await response.json().catch(() => null)) as ImageManifest | null
+  if (manifest === null) return
+  const folder = new URL('.', address).href
+  const current = new Set(addressesIn(manifest).map((name) => folder + name))
+  for (const { url } of await cache.keys())
+    if (url.startsWith(folder) && /\?v=|\.(zip|wasm)$/.test(url) && !current.has(url)) await cache.delete(url)
 }
 
-/** Caches files that the page fetched before this worker was active. The browser still has them. */
+/** Caches files that the page fetched before this worker was active, or that it may need offline. */
 async function keep(urls: readonly string[]): Promise<void> {
   for (const url of urls) {
     if ((await stored(url)) !== undefined) continue

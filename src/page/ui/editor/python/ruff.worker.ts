@@ -1,4 +1,5 @@
 import { messageOf } from '../../../../lib/error-message.ts'
+import { editorFiles } from './editor-files.ts'
 import { withRules, type Ruff, type RuffFault } from './ruff-rules.ts'
 
 /** Runs Ruff in a worker, for formatting and for problems that Pyright does not find. */
@@ -11,8 +12,11 @@ export type FromRuff =
 let loading: Promise<ReturnType<typeof withRules>> | null = null
 
 async function load(at: string): Promise<ReturnType<typeof withRules>> {
-  const ruff = (await import(/* @vite-ignore */ `${at}ruff.js`)) as Ruff
-  await ruff.default({ module_or_path: `${at}ruff_wasm_bg.wasm` })
+  const [ruff, [code]] = await Promise.all([
+    import(/* @vite-ignore */ `${at}ruff.js`) as Promise<Ruff>,
+    editorFiles(at, '.wasm'),
+  ])
+  await ruff.default({ module_or_path: code! })
   return withRules(ruff)
 }
 

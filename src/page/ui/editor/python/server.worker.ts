@@ -1,3 +1,4 @@
+import { editorFiles } from './editor-files.ts'
 import { Libraries } from './libraries.ts'
 import { startPyright, type Changes, type Pyright, type PyrightModule } from './pyright.ts'
 
@@ -24,15 +25,9 @@ self.onmessage = ({ data }: MessageEvent<ToServer>) => {
 const post = (message: FromServer) => self.postMessage(message)
 
 async function start({ port, at, files, added }: Extract<ToServer, { kind: 'start' }>): Promise<void> {
-  const [module, sources] = await Promise.all([
+  const [module, [sources, ...more]] = await Promise.all([
     import(/* @vite-ignore */ `${at}pyright.js`) as Promise<PyrightModule>,
-    bytesAt(`${at}sources.zip`),
+    editorFiles(at, '.zip'),
   ])
-  pyright = startPyright(module, port, new Libraries(sources, added), files)
-}
-
-async function bytesAt(address: string): Promise<Uint8Array> {
-  const response = await fetch(address)
-  if (!response.ok) throw new Error(`${address} answered ${response.status}`)
-  return new Uint8Array(await response.arrayBuffer())
+  pyright = startPyright(module, port, new Libraries(sources!, [...more, ...added]), files)
 }

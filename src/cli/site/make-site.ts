@@ -1,0 +1,56 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { Progress } from '../system/step-progress.ts'
+import { pageForAnyCourse, xzOf } from './built-page.ts'
+import type { SiteCourse } from './course.ts'
+import { finishSite } from './finish-site.ts'
+import type { OptionalPart } from './optional-parts.ts'
+import { isPackedOfEditor } from './pack-editor.ts'
+import { pageFiles, type PlatformOfPage } from './page.ts'
+
+interface SiteOptions {
+  /** Quick to build, but larger. */
+  local: boolean
+  leftOut: readonly OptionalPart[]
+  /** Set if the site goes into a package for a learning platform. */
+  platform?: PlatformOfPage
+}
+
+/** WebContainers need headers that learning platforms do not send. */
+const OF_WEB_CONTAINERS = ['host', 'isolated.html']
+
+/** Builds a course's site beside `out`, and passes its folder to `finish`. */
+export async function makeSite(
+  { look, inPage, files }: SiteCourse,
+  out: string,
+  { local, leftOut, platform }: SiteOptions,
+  finish: (folder: string) => void,
+): Promise<void> {
+  const { page, image } = await pageForAnyCourse()
+  const next = `${out}.next`
+  fs.rmSync(next, { recursive: true, force: true })
+  const progress = new Progress('Site')
+  try {
+    fs.cpSync(page, next, { recursive: true, filter: (file) => !isPackedOfEditor(file) })
+    const own = pageFiles((name) => fs.readFileSync(path.join(page, name), 'utf8'), {
+      look,
+      inPage,
+      added: [...files.keys()],
+      platform,
+    })
+    for (const [name, content] of [...files, ...own]) {
+      fs.mkdirSync(path.dirname(path.join(next, name)), { recursive: true })
+      fs.writeFileSync(path.join(next, name), content)
+    }
+    if (platform) for (const name of OF_WEB_CONTAINERS) fs.rmSync(path.join(next, name), { recursive: true })
+    const target = local ? 'local' : platform ? 'platform' : 'host'
+    // Brotli would take most of a minute, and few hosts serve such files.
+    const variants = local || platform ? [] : (['gz'] as const)
+    await finishSite(next, { image, editor: path.join(page, 'editor'), target, variants, xzOf, leftOut }, progress)
+    progress.note('done')
+    finish(next)
+  } finally {
+    fs.rmSync(next, { recursive: true, force: true })
+    progress.end()
+  }
+}

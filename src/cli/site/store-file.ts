@@ -1,0 +1,20 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { nameInSite, type SiteFile } from '../../lib/site-file.ts'
+import { compressed } from './compress.ts'
+
+/** Copies a compressed file into a folder of a site, and returns the manifest's entry for it. */
+export function storeAs<File extends SiteFile>(form: 'gz' | 'xz', from: string, folder: string, file: File): File {
+  const entry = { ...file, [form]: fs.statSync(from).size }
+  const target = path.join(folder, nameInSite(entry))
+  fs.mkdirSync(path.dirname(target), { recursive: true })
+  fs.copyFileSync(from, target)
+  return entry
+}
+
+/** Like `storeAs`, for content that is yet to be compressed with gzip. */
+export const storeGzipped = async <File extends SiteFile>(
+  bytes: Uint8Array,
+  folder: string,
+  file: File,
+): Promise<File> => storeAs('gz', await compressed(bytes, 'gz'), folder, file)

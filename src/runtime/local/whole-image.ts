@@ -1,0 +1,22 @@
+import { paced } from '../../lib/decompress.ts'
+import { addressOf } from '../../lib/site-file.ts'
+import type { ImageManifest } from '../../process/image.ts'
+import { download, get } from './assets.ts'
+import { unpack } from './unpack.ts'
+
+/** Downloads a site's sandbox image without its optional files, for a host elsewhere. Returns the files by path. */
+export async function downloadImage(base: string, manifest: ImageManifest): Promise<Map<string, Uint8Array>> {
+  const { first, files, libs, snapshot } = manifest
+  const byName = new Map([...files, ...libs, ...(snapshot ? [snapshot] : [])].map((one) => [one.name ?? one.path, one]))
+  const image = new Map<string, Uint8Array>()
+  const single = [...byName]
+    .filter(([name]) => !first?.parts.includes(name))
+    .map(async ([, file]) => image.set(file.path, new Uint8Array(await (await download(base, file)).arrayBuffer())))
+  const packed =
+    first &&
+    get(base + addressOf(first)).then(({ body }) =>
+      unpack(paced(body!), manifest, (name, bytes) => image.set(byName.get(name)!.path, bytes)),
+    )
+  await Promise.all([...single, packed])
+  return image
+}
