@@ -63,6 +63,10 @@ export function findLesson(given: string, courseDir = '.'): LessonPlace | null {
   return { folder: path.join(found.isBuiltIn ? BUILT_IN_LESSONS : course.folder, found.id) }
 }
 
+/** Whether an argument that may also be a project is meant as a lesson, even a misspelt one. */
+export const meansLesson = (given: string): boolean =>
+  findLesson(given) !== null || (hasPrefix(given) && !fs.existsSync(given))
+
 /** Finds the lessons of a part, by its name in the course at `courseDir`. Returns none if there is no such part. */
 export function findPart(given: string, courseDir = '.'): LessonPlace[] {
   const { course, name } = splitName(given, courseDir)
@@ -106,8 +110,9 @@ export function didYouMean(given: string, courseDir = '.'): string {
 export function loadNamed(given: string, courseDir = '.'): Promise<LessonOnDisk> {
   const place = findLesson(given, courseDir)
   if (place !== null) return loadLesson(place.folder, place.chosenBy)
+  const why = fs.existsSync(given) ? ': there is no lesson.md in it' : ''
   throw new UsageError(
-    `${given} is not a lesson: there is no lesson.md in it. ${didYouMean(given, courseDir)}Give a folder ` +
+    `${given} is not a lesson${why}. ${didYouMean(given, courseDir)}Give a folder ` +
       'lessons/NN-part/NN-lesson/, or a name that `npx faultline lessons` lists.',
   )
 }

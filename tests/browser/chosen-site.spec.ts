@@ -4,7 +4,7 @@ import { serve, type RunningServer } from '../../src/cli/site/serve.ts'
 import { listFiles } from '../../src/cli/system/files.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { foundIn, secretLines } from '../cli/solution-lines.ts'
-import { editorReady, replaceFile, SLOW } from './page.ts'
+import { editorReady, PHONE, replaceFile, SLOW } from './page.ts'
 import { expect, test } from './test.ts'
 
 /** A course of built-in lessons, built without solutions. */
@@ -12,7 +12,7 @@ test.describe.configure({ timeout: 240_000 })
 
 const TIMEOUTS = '04-resilience/01-timeouts'
 const CHOSEN = [TIMEOUTS, '04-resilience/02-retries', '08-capstone/01-incident-drill']
-const COURSE = `title: Reliable services
+const COURSE = `title: Reliable services, autumn and winter term
 parts:
   - title: Week 1
     lessons:
@@ -45,6 +45,13 @@ test('[D8] the pages follow the order of course.yaml', async ({ page }) => {
   await page.goto(`${site.url}#/part/week-1/review`)
   await expect(page.getByRole('heading', { name: /Which term is this/ })).toBeVisible()
   await expect(page.getByRole('link', { name: 'Give up in time' })).toBeVisible()
+})
+
+test("a course's long name does not widen the first page on a phone", async ({ page }) => {
+  await page.setViewportSize(PHONE)
+  await page.goto(site.url)
+  await expect(page.getByRole('link', { name: 'Glossary' })).toBeInViewport({ ratio: 1 })
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width)
 })
 
 test('[D11] a learner passes a lesson, and is offered no solution', async ({ page }) => {

@@ -111,6 +111,9 @@ it('[D9] is exported, graded, certified and verified, in spite of a dead link', 
     const { code, stdout, stderr } = await run(...command)
     expect([code, stdout + stderr]).toEqual([2, expect.stringContaining('there is no lesson nowhere')])
   }
+  expect((await run('export', 'faultline/timeout', '--out', 'out')).stderr).toContain(
+    'Did you mean faultline/timeouts?',
+  )
   const learner = 'class/Learner One'
   expect(
     (await run('export', 'faultline/first-endpoint', '--solution', '--out', `${learner}/01-first-endpoint`)).code,

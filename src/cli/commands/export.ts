@@ -9,7 +9,7 @@ import { templateIn } from '../../lab/sam/lab.ts'
 import { composeFileIn } from '../../lab/compose/compose-files.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { OK, UsageError } from '../errors.ts'
-import { findLesson, problemsUnder, runnableLesson } from '../find-lessons.ts'
+import { meansLesson, problemsUnder, runnableLesson } from '../find-lessons.ts'
 import { projectIn, readFolder } from '../folder.ts'
 import { readKit } from '../kit.ts'
 import { say, sayJson } from '../print.ts'
@@ -40,7 +40,7 @@ export async function exportCommand(from: string, options: ExportCommand): Promi
 }
 
 export async function readExported(from: string, solution: boolean): Promise<Exported> {
-  if (findLesson(from) === null) {
+  if (!meansLesson(from)) {
     if (solution) throw new UsageError(`--solution: ${from} is a project; only a lesson has a solution.`)
     const { files, checks, lab } = projectIn(from, (await readFolder(from)).files)
     if (composeFileIn(files) === null && templateIn(files, 'root') !== null)

@@ -2,7 +2,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { UsageError } from '../errors.ts'
-import { findLesson, runnableLesson } from '../find-lessons.ts'
+import { meansLesson, runnableLesson } from '../find-lessons.ts'
 import { readProject, type Project } from '../folder.ts'
 import { withPackagesSaid } from '../packages/provide.ts'
 
@@ -13,7 +13,7 @@ export interface Target extends Project {
 
 /** Reads a project's folder, or the solution of a lesson's folder. */
 export async function readTarget(dir: string): Promise<Target> {
-  if (findLesson(dir) === null) return { ...(await readProject(dir)), lesson: null }
+  if (!meansLesson(dir)) return { ...(await readProject(dir)), lesson: null }
   const { lesson, folder } = await runnableLesson(dir)
   const files = overlay(lesson.start, lesson.solution)
   const read = readLab(files)
