@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import type { SandboxRuntime } from '../../src/contract/runtime.ts'
 import { Workers } from '../../src/cli/check/workers.ts'
 import { settle } from '../page/stores/fakes.ts'
 import { fakeRuntime } from '../page/ui/fake-runtime.ts'
@@ -28,4 +29,43 @@ it('gives each sandbox a lesson of its own, and lets them share the last one', a
     ['a1', 'b1', 'b2', 'c1', 'c3'],
     ['a2', 'a3', 'a4', 'c2', 'c4'],
   ])
+})
+
+/** Runs tasks in one sandbox at a time. Each names its lesson and the megabytes that it leaves behind. */
+async function sandboxesOf(tasks: [lesson: string, mb: number][]): Promise<{ used: number[]; disposed: number[] }> {
+  const made: { runtime: SandboxRuntime; onMemory(bytes: number): void }[] = []
+  const disposed: number[] = []
+  const workers = new Workers(1, (onMemory) => {
+    const number = made.length
+    made.push({ runtime: { ...fakeRuntime(), dispose: () => void disposed.push(number) }, onMemory })
+    return made[number]!.runtime
+  })
+  const used = await Promise.all(
+    tasks.map(([lesson, mb]) =>
+      workers.run(async (runtime) => {
+        const number = made.findIndex((one) => one.runtime === runtime)
+        made[number]!.onMemory(mb * 1e6)
+        return number
+      }, lesson),
+    ),
+  )
+  return { used, disposed }
+}
+
+it('[G26] replaces a sandbox that has grown, and does so sooner before a new lesson', async () => {
+  expect(
+    await sandboxesOf([
+      ['a', 900],
+      ['a', 1200],
+      ['a', 500],
+      ['b', 900],
+      ['c', 300],
+    ]),
+  ).toEqual({ used: [0, 0, 1, 1, 2], disposed: [0, 1] })
+})
+
+it('[G26] starts no sandbox once it has been disposed of', async () => {
+  const workers = new Workers(1, () => expect.unreachable())
+  workers.dispose()
+  await expect(workers.run(async () => {})).rejects.toThrow('disposed of')
 })

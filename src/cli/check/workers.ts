@@ -1,8 +1,29 @@
 import type { SandboxRuntime } from '../../contract/runtime.ts'
+import { createProcessRuntime } from '../sandbox/index.ts'
+
+/**
+ * [G26] A sandbox whose resident memory exceeds this many bytes is replaced before its next task. It holds interpreters,
+ * caches and garbage from earlier tasks, and WebAssembly memory never shrinks. The limit is lower before a new lesson,
+ * which gains nothing from the caches and adds the most.
+ */
+const MAX_BYTES = { sameLesson: 1100e6, newLesson: 800e6 }
+
+/** Makes a sandbox, which reports its resident memory in bytes after each task. */
+type Make = (onMemory: (bytes: number) => void) => SandboxRuntime
+
+const inProcess: Make = (onMemory) => createProcessRuntime({ onMemory })
+
+interface Worker {
+  /** null until a task needs it. */
+  runtime: SandboxRuntime | null
+  bytes: number
+  /** The lesson of its current or last task. */
+  lesson: string | null
+}
 
 interface Waiting {
   lesson: string
-  begin(runtime: SandboxRuntime): void
+  begin(worker: Worker): void
 }
 
 /**
@@ -10,50 +31,58 @@ interface Waiting {
  * last lesson have in common, so two sandboxes share a lesson only if no other has work for them.
  */
 export class Workers {
-  readonly #runtimes: SandboxRuntime[]
-  readonly #idle: SandboxRuntime[]
+  readonly #make: Make
+  readonly #all: Worker[]
+  readonly #idle: Worker[]
   readonly #waiting: Waiting[] = []
-  /** The lessons of the busy sandboxes. */
-  readonly #lessons = new Map<SandboxRuntime, string>()
+  #isDisposed = false
 
-  constructor(count: number, make: () => SandboxRuntime) {
-    this.#runtimes = Array.from({ length: count }, make)
-    this.#idle = [...this.#runtimes]
+  constructor(count: number, make: Make = inProcess) {
+    this.#make = make
+    this.#all = Array.from({ length: count }, () => ({ runtime: null, bytes: 0, lesson: null }))
+    this.#idle = [...this.#all]
   }
 
   get count(): number {
-    return this.#runtimes.length
+    return this.#all.length
   }
 
   async run<T>(task: (runtime: SandboxRuntime) => Promise<T>, lesson = ''): Promise<T> {
-    const runtime = await new Promise<SandboxRuntime>((begin) => {
+    const worker = await new Promise<Worker>((begin) => {
       this.#waiting.push({ lesson, begin })
       const idle = this.#idle.pop()
       if (idle) this.#giveWork(idle)
     })
     try {
-      return await task(runtime)
+      if (this.#isDisposed) throw new Error('the sandbox has been disposed of')
+      return await task((worker.runtime ??= this.#make((bytes) => (worker.bytes = bytes))))
     } finally {
-      this.#giveWork(runtime)
+      this.#giveWork(worker)
     }
   }
 
-  #giveWork(runtime: SandboxRuntime): void {
-    const last = this.#lessons.get(runtime)
-    this.#lessons.delete(runtime)
-    const taken = new Set(this.#lessons.values())
-    const free = this.#waiting.filter(({ lesson }) => !taken.has(lesson))
-    const next = free.find(({ lesson }) => lesson === last) ?? free[0] ?? this.#waiting[0]
+  #giveWork(worker: Worker): void {
+    const busy = this.#all.filter((other) => other !== worker && !this.#idle.includes(other))
+    const free = this.#waiting.filter(({ lesson }) => !busy.some((other) => other.lesson === lesson))
+    const next = free.find(({ lesson }) => lesson === worker.lesson) ?? free[0] ?? this.#waiting[0]
     if (!next) {
-      this.#idle.push(runtime)
+      this.#idle.push(worker)
       return
     }
     this.#waiting.splice(this.#waiting.indexOf(next), 1)
-    this.#lessons.set(runtime, next.lesson)
-    next.begin(runtime)
+    if (worker.bytes > (next.lesson === worker.lesson ? MAX_BYTES.sameLesson : MAX_BYTES.newLesson)) retire(worker)
+    worker.lesson = next.lesson
+    next.begin(worker)
   }
 
   dispose(): void {
-    for (const runtime of this.#runtimes) runtime.dispose()
+    this.#isDisposed = true
+    this.#all.forEach(retire)
   }
+}
+
+function retire(worker: Worker): void {
+  worker.runtime?.dispose()
+  worker.runtime = null
+  worker.bytes = 0
 }

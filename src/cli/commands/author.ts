@@ -13,7 +13,6 @@ import { didYouMean, findLesson } from '../find-lessons.ts'
 import { untilInterrupted } from '../interrupt.ts'
 import { openInBrowser } from '../open/browser.ts'
 import { dim, indent, mark, plain, say, strong } from '../print.ts'
-import { createProcessRuntime } from '../sandbox/index.ts'
 import { pageForAnyCourse } from '../site/built-page.ts'
 import { watchFolder } from '../watch.ts'
 
@@ -37,7 +36,7 @@ export async function authorCommand(given: string, { port, browser, jobs }: Auth
     )
   const dir = place.folder
   const { page, image } = await pageForAnyCourse()
-  const workers = new Workers(jobs ?? Math.min(MAX_JOBS, availableParallelism()), () => createProcessRuntime())
+  const workers = new Workers(jobs ?? Math.min(MAX_JOBS, availableParallelism()))
   const session = new AuthorSession(place, workers, (state) => {
     server.show(state, session.course)
     if (!state.isChecking) sayState(state)

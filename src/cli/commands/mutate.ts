@@ -17,7 +17,6 @@ import { readMutator } from '../kit.ts'
 import { withPackagesSaid } from '../packages/provide.ts'
 import { dim, plain, say, sayJson } from '../print.ts'
 import { runRequest } from '../run-request.ts'
-import { createProcessRuntime } from '../sandbox/index.ts'
 
 export interface MutateCommand {
   most: number
@@ -49,7 +48,7 @@ export async function mutateCommand(
       `${dir} is a sitting, which has no solution/ to change. Write wrong repairs in tasks/NAME/wrong: docs/teaching/SITTINGS.md.`,
     )
   const world = await loadWorld(dir)
-  const workers = new Workers(jobs, () => createProcessRuntime())
+  const workers = new Workers(jobs)
   const release = onInterrupt(() => workers.dispose())
   try {
     const all = (await workers.run((runtime) => mistakesOf(lesson, runtime))).filter((mistake) =>

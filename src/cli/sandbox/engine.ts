@@ -1,3 +1,4 @@
+import type { EngineMessage } from '../../contract/runtime.ts'
 import { Engine } from '../../runtime/engine/engine.ts'
 import { interruptibleSleep } from '../../runtime/engine/sleep.ts'
 import { openGuests } from './guests.ts'
@@ -20,7 +21,11 @@ const { pool, platform, compiled } = await enterSandbox(
 )
 const frame = Number(process.argv[2])
 const host = {
-  post: (message: object) => send(message),
+  post(message: EngineMessage) {
+    if (message.type === 'verdict' || message.type === 'ended')
+      send({ type: 'memory', bytes: process.memoryUsage.rss() })
+    send(message)
+  },
   turn,
   sleep: interruptibleSleep,
   ...(frame > 0 ? { frame } : {}),

@@ -18,6 +18,8 @@ interface ProcessRuntimeOptions {
   isBrief: boolean
   /** The sandbox has a second thread, for services that a check isolates. */
   hasGuests: boolean
+  /** Called with the resident memory of the sandbox's process, in bytes, just before a run or a check ends. */
+  onMemory(bytes: number): void
 }
 
 /**
@@ -39,12 +41,13 @@ export function createProcessRuntime({
   frame,
   isBrief = false,
   hasGuests = false,
+  onMemory = () => {},
 }: Partial<ProcessRuntimeOptions> = {}): SandboxRuntime {
   const args = hasGuests ? ['apart'] : frame === undefined ? [] : [String(frame)]
   const flags = [...FLAGS, ...(isBrief ? BRIEF : []), ...(hasGuests ? ['--allow-worker'] : [])]
   const starting = new Set<() => void>()
   const runtime = createRemoteRuntime(
-    (handlers, onProgress) => open(handlers, onProgress, timeoutSeconds, { args, flags }, starting),
+    (handlers, onProgress) => open(handlers, onProgress, timeoutSeconds, { args, flags, onMemory }, starting),
     { spare: false },
   )
   const dispose = (): void => {
@@ -59,11 +62,11 @@ type Open = (
   handlers: ChannelHandlers,
   onProgress: (progress: BootProgress) => void,
   timeoutSeconds: number,
-  how: { args: string[]; flags: string[] },
+  how: { args: string[]; flags: string[]; onMemory(bytes: number): void },
   starting: Set<() => void>,
 ) => Promise<Channel>
 
-const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags }, starting) =>
+const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags, onMemory }, starting) =>
   new Promise((resolve, reject) => {
     const child: ChildProcess = fork(CHILD, args, {
       execArgv: flags,
@@ -105,8 +108,9 @@ const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags }, start
         gone(`the sandbox did not respond for ${timeoutSeconds} s and was stopped: ${NEVER_FINISHED}`)
       else handlers.message({ type: 'pong', runId: '', nonce: sent.nonce })
     }
-    child.on('message', (message: EngineMessage) => {
+    child.on('message', (message: EngineMessage | { type: 'memory'; bytes: number }) => {
       silence = 0
+      if (message.type === 'memory') return onMemory(message.bytes)
       if (message.type !== 'progress') {
         handlers.message(message)
         return
