@@ -34,6 +34,7 @@ export const CASES: Record<string, () => Promise<Bench>> = {
   'sim-kernel': async () => (await import('./cases/sim-kernel.ts')).bench,
   drill: async () => (await import('./cases/drill.ts')).bench,
   exam: async () => (await import('./cases/exam.ts')).bench,
+  course: async () => (await import('./cases/course.ts')).bench,
   lighthouse: async () => (await import('./cases/lighthouse.ts')).bench,
   ...Object.fromEntries(
     ROWS.map(({ name }) => [`limits-${name}`, async () => (await import('./cases/limits.ts')).limitBench(name)]),
@@ -41,7 +42,7 @@ export const CASES: Record<string, () => Promise<Bench>> = {
 }
 
 /** Benchmarks that need a package that set-up does not fetch, or that take longer than all others. */
-const OPTIONAL = new Set(['drill', 'exam', 'lighthouse', ...LIMITS])
+const OPTIONAL = new Set(['drill', 'exam', 'course', 'lighthouse', ...LIMITS])
 
 /** Names that stand for several. */
 export const GROUPS: Record<string, string[]> = {

@@ -8,6 +8,8 @@ export interface Taken {
   wallS: number
   processorS: number
   mb: number
+  /** The peak memory of its largest process. */
+  largestMb: number
 }
 
 /** Milliseconds between two measurements of the memory. */
@@ -34,6 +36,7 @@ export async function take(cwd: string, args: string[]): Promise<Taken> {
     wallS: (performance.now() - began) / 1000,
     processorS: processorOfEnded() - before,
     mb: peaks.size === 0 ? NaN : [...peaks.values()].reduce((sum, kb) => sum + kb / 1000, 0),
+    largestMb: peaks.size === 0 ? NaN : Math.max(...peaks.values()) / 1000,
   }
 }
 

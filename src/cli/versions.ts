@@ -64,6 +64,13 @@ export function sourceDigest(): string {
     ))
 }
 
+/** What `faultline check` depends on, besides GRADING_SOURCES. */
+const CHECKING_SOURCES = ['src/cli/check', 'src/cli/service-log.ts', 'src/runtime/client']
+
+/** [G25] Changes with everything in Faultline that can change a result of `faultline check`. */
+export const checkingVersion = (): string =>
+  `${manifest().version}+${sourceDigest()}+${digestOf(CHECKING_SOURCES.flatMap((name) => filesAt(ROOT, name)))}`
+
 /** [Z9] Such as "0.1.0+3fa9c1d2". It is the same from the sources, from their bundle and in the installed package. */
 export const faultlineVersion = async (): Promise<string> => `${manifest().version}+${sourceDigest()}`
 

@@ -1,3 +1,4 @@
+import fs from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { app, course, lesson, project, SOLUTION } from './course.ts'
@@ -30,6 +31,7 @@ interface Report {
       ok: boolean
       problems: string[]
       points: number
+      cached: boolean
       checks: { id: string; seed: number; outcome: string; hash: string }[]
     }[]
   }[]
@@ -62,6 +64,31 @@ describe('faultline check', () => {
       [2, 'passed'],
     ])
     expect(lessons[0]!.variants[1]!.checks[0]!.hash).toMatch(/^[0-9a-f]{64}$/)
+  })
+
+  it('[G25] runs only what has changed, and still judges everything', async () => {
+    const dir = inCourse(lesson())
+    const edit = (name: string, change: (text: string) => string): void => {
+      const file = path.join(dir, 'lessons/01-part/01-hello', name)
+      fs.writeFileSync(file, change(fs.readFileSync(file, 'utf8')))
+    }
+    const ran = async (...flags: string[]): Promise<string[]> => {
+      const { lessons } = JSON.parse(
+        (await faultline(dir, 'check', '--jobs', '1', '--json', ...flags)).stdout,
+      ) as Report
+      return lessons[0]!.variants.filter(({ cached }) => !cached).map(({ name }) => name)
+    }
+    expect(await ran()).toEqual(['starter', 'solution', 'created'])
+    edit('lesson.md', (text) => `${text}\nOne more sentence.\n`)
+    expect((await faultline(dir, 'check')).stdout).toMatch(
+      /as expected \(3 from the cache; --no-cache runs them again\)/,
+    )
+    edit('mutants/created/greeter/main.py', (text) => `${text}\n# changed\n`)
+    expect(await ran()).toEqual(['created'])
+    expect(await ran('--no-cache', '--mutant', 'created')).toEqual(['created'])
+    edit('mutants/created/mutant.yaml', (text) => text.replace('test_status', 'test_says_hello'))
+    const { code, stdout } = await faultline(dir, 'check')
+    expect([code, stdout]).toEqual([1, expect.stringContaining('test_says_hello should fail but passes')])
   })
 
   it('refuses a starter that does not even start', async () => {

@@ -1,3 +1,4 @@
+import path from 'node:path'
 import type { Verdict } from '../../contract/grade.ts'
 import { withGuards } from '../../contract/guards.ts'
 import type { Lesson, LoadedLesson } from '../../contract/lesson.ts'
@@ -14,6 +15,7 @@ import { checkSitting } from './check-sitting.ts'
 import { fixMutant } from './fix-mutant.ts'
 import { checkGuards, starterNote } from './guards.ts'
 import { judge, type LogOf } from './judge-variant.ts'
+import { noCache, type Cache } from './result-cache.ts'
 import { nameOf } from './results.ts'
 import { logKey, runChecks, type RunChecks } from './run-checks.ts'
 import type { VariantReport } from './variant-report.ts'
@@ -32,6 +34,8 @@ export interface CheckOptions {
   isFurtherVariant?: boolean
   /** Runs the checks of a variant; replaces the default. */
   run?: RunChecks
+  /** Has the results of earlier runs. */
+  results?: Cache
 }
 
 export type { VariantReport }
@@ -133,7 +137,12 @@ async function checkVariant(
     seeds: options.seeds,
     ...(options.only === undefined ? {} : { only: options.only }),
   }
-  const { verdict, logs } = await (options.run ?? runChecks)(runtime, request, world)
+  const found = await (options.results ?? noCache)(
+    { dir: path.resolve(dir), ...request, run: { ...request.run, runId: '' } },
+    world,
+    (outside) => (options.run ?? runChecks)(runtime, request, outside),
+  )
+  const { verdict, logs } = found.value
   const judged =
     options.fix && !options.isFurtherVariant ? await fixMutant(variant, verdict) : narrow(variant, verdict, options)
   const { guards, problems } = await guardsOf(variant, loaded, verdict, options)
@@ -146,7 +155,9 @@ async function checkVariant(
     options,
     performance.now() - started,
   )
-  return { ...report, ok: report.ok && problems.length === 0, problems: [...report.problems, ...problems] }
+  const ok = report.ok && problems.length === 0
+  if (ok) found.keep()
+  return { ...report, ok, problems: [...report.problems, ...problems], cached: found.isCached }
 }
 
 /** Only the starter on the lesson's own seeds can tell whether the guards are right. */

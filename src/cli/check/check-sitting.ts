@@ -1,3 +1,4 @@
+import path from 'node:path'
 import type { TimedCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
@@ -16,6 +17,7 @@ import { UsageError } from '../errors.ts'
 import { withPackagesSaid } from '../packages/provide.ts'
 import { sayOnce } from '../print.ts'
 import { newRunId } from '../run-request.ts'
+import { noCache, type Cache, type Found } from './result-cache.ts'
 import type { VariantReport } from './variant-report.ts'
 import type { Workers } from './workers.ts'
 
@@ -37,6 +39,7 @@ interface Choice {
   mutant?: string
   seeds?: number[]
   fix?: boolean
+  results?: Cache
 }
 
 type Loaded = LoadedLesson & { lesson: SittingLesson }
@@ -57,7 +60,14 @@ export async function checkSitting(
   if (note !== '') sayOnce(note)
   const lab = await withPackagesSaid(dir, loaded.lesson.start, loaded.lab!)
   return candidatesOf(loaded, options).map((candidate) =>
-    workers.run((runtime) => sit(candidate, { runtime, lab, world: world ?? undefined, newId: newRunId }), dir),
+    workers.run((runtime) => {
+      const { plan, commands } = candidate
+      return judge(candidate, () =>
+        (options.results ?? noCache)({ dir: path.resolve(dir), plan, commands, lab }, world, (outside) =>
+          sit(candidate, { runtime, lab, world: outside ?? undefined, newId: newRunId }),
+        ),
+      )
+    }, dir),
   )
 }
 
@@ -164,10 +174,14 @@ function wrongly(plan: Plan, { task, name, hunks }: WrongRepair): Candidate {
   }
 }
 
-async function sit({ kind, name, plan, commands, flaws }: Candidate, stage: Stage): Promise<VariantReport> {
-  const started = performance.now()
+/** The result of a candidate, and the first process that ended although nobody had asked for it. */
+interface Sat {
+  result: SittingResult
+  ends: string[]
+}
+
+async function sit({ plan, commands }: Candidate, stage: Stage): Promise<Sat> {
   const handedIn = lastMail(plan) + THINKING + SECOND
-  const common = () => ({ kind, name, wallMs: Math.round(performance.now() - started), results: [] })
   const ends: string[] = []
   let stderr = ''
   const watch = (event: LabEvent): void => {
@@ -175,10 +189,19 @@ async function sit({ kind, name, plan, commands, flaws }: Candidate, stage: Stag
     if (event.kind === 'process.exit' && !commands.concat(plan.script).some(({ t }) => t === event.t))
       ends.push(`${event.process} ended at ${minutesText(event.t)}: ${event.detail}\n${stderr}`)
   }
+  const log = await play(plan, commands, endOf(handedIn), stage, watch)
+  const result = resultOf(plan, log, { handedIn, report: plan.tasks[0]!.report ?? NO_REPORT })
+  return { result, ends: ends.slice(0, 1) }
+}
+
+async function judge({ kind, name, plan, flaws }: Candidate, find: () => Promise<Found<Sat>>): Promise<VariantReport> {
+  const started = performance.now()
+  const common = () => ({ kind, name, wallMs: Math.round(performance.now() - started), results: [] })
   try {
-    const log = await play(plan, commands, endOf(handedIn), stage, watch)
-    const result = resultOf(plan, log, { handedIn, report: plan.tasks[0]!.report ?? NO_REPORT })
-    const problems = [...ends.slice(0, 1), ...flaws(result)]
+    const found = await find()
+    const { result, ends } = found.value
+    const problems = [...ends, ...flaws(result)]
+    if (problems.length === 0) found.keep()
     const seen = lastWords(result, plan.tasks.find((task) => !isRepaired(result, task.name))?.name ?? 'promises')
     const summary = `${result.points} of ${result.pointsMax} points${seen === '' ? '' : `. ${seen}`}`
     return {
@@ -189,6 +212,7 @@ async function sit({ kind, name, plan, commands, flaws }: Candidate, stage: Stag
       problems,
       points: result.points,
       pointsMax: result.pointsMax,
+      cached: found.isCached,
     }
   } catch (error) {
     return {

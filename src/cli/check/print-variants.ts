@@ -17,9 +17,9 @@ export function variantReporter(): (report: VariantReport) => void {
   }
 }
 
-function sayVariant({ kind, name, ok, summary, problems, wallMs }: VariantReport): void {
+function sayVariant({ kind, name, ok, summary, problems, wallMs, cached }: VariantReport): void {
   const label = kind === 'mutant' ? `mutant ${name}` : name
-  say(`  ${mark(ok)} ${label.padEnd(36)} ${plain(summary)}  ${dim(seconds(wallMs))}`)
+  say(`  ${mark(ok)} ${label.padEnd(36)} ${plain(summary)}  ${dim(cached ? 'cached' : seconds(wallMs))}`)
   for (const problem of problems) {
     const [first = '', ...more] = plain(problem).split('\n')
     say(`      ${bad(first)}`)

@@ -13,5 +13,7 @@ export interface VariantReport {
   points: number
   pointsMax: number
   wallMs: number
+  /** Nothing ran: the results are those of an earlier check. */
+  cached?: boolean
   results: CheckResult[]
 }

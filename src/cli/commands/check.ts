@@ -9,32 +9,39 @@ import { plural } from '../../lib/plural.ts'
 import { checkLesson, type CheckOptions, type LessonReport, type VariantReport } from '../check/check-lesson.ts'
 import { lessonsIn } from '../check/lessons-in.ts'
 import { sayReads, variantReporter } from '../check/print-variants.ts'
+import { resultCache, trimCache } from '../check/result-cache.ts'
 import { Workers } from '../check/workers.ts'
 import { BROKEN, FAILED, OK, problemText, UsageError } from '../errors.ts'
 import type { LessonPlace } from '../find-lessons.ts'
 import { dim, indent, mark, plain, say, sayJson, seconds, strong } from '../print.ts'
-import { createProcessRuntime } from '../sandbox/index.ts'
+import { CACHE } from '../system/paths.ts'
+import { checkingVersion } from '../versions.ts'
 import { onInterrupt } from '../interrupt.ts'
 
 export interface CheckCommand extends CheckOptions {
   json?: boolean
   jobs?: number
   learner?: boolean
+  /** false: run everything, whatever the cache has. */
+  cache?: boolean
 }
 
 /** The maximum number of interpreters. More would gain nothing, and each takes a few hundred megabytes. */
 const MAX_JOBS = 4
+const RESULTS = path.join(CACHE, 'checks')
 
 /** `faultline check`: checks whether lessons may land. */
 export async function checkCommand(paths: string[], options: CheckCommand): Promise<number> {
   if (options.fix && options.only !== undefined) throw new UsageError('--fix needs to see every check: leave out -k.')
   const places = (paths.length > 0 ? paths : ['lessons']).flatMap(lessonsIn)
-  const workers = new Workers(options.jobs ?? Math.min(MAX_JOBS, availableParallelism()), () => createProcessRuntime())
+  const workers = new Workers(options.jobs ?? Math.min(MAX_JOBS, availableParallelism()))
   const release = onInterrupt(() => workers.dispose())
   const started = performance.now()
-  const reports = await checkAll(places, options, workers).finally(() => {
+  const results = resultCache(RESULTS, checkingVersion(), { reuse: options.cache !== false })
+  const reports = await checkAll(places, { ...options, results }, workers).finally(() => {
     release()
     workers.dispose()
+    trimCache(RESULTS)
   })
   const ok = reports.every((report) => report.ok)
   if (options.json) sayJson({ ok, lessons: reports.map(jsonOf) })
@@ -144,10 +151,12 @@ function sayTotal(reports: LessonReport[], wallMs: number): void {
   const wrong = variants.filter((variant) => !variant.ok).length
   const broken = reports.filter((report) => report.broken.length > 0).length
   const all = `${plural(reports.length, 'lesson')}, ${plural(variants.length, 'variant')} in ${seconds(wallMs)}`
-  if (wrong + broken === 0) say(`${mark(true)} ${all}: everything as expected`)
+  const cached = variants.filter((variant) => variant.cached).length
+  const reused = cached === 0 ? '' : dim(` (${cached} from the cache; --no-cache runs them again)`)
+  if (wrong + broken === 0) say(`${mark(true)} ${all}: everything as expected${reused}`)
   else
     say(
-      `${mark(false)} ${all}: ${[...(wrong > 0 ? [`${wrong} not as expected`] : []), ...(broken > 0 ? [`${plural(broken, 'lesson')} broken`] : [])].join(', ')}`,
+      `${mark(false)} ${all}: ${[...(wrong > 0 ? [`${wrong} not as expected`] : []), ...(broken > 0 ? [`${plural(broken, 'lesson')} broken`] : [])].join(', ')}${reused}`,
     )
 }
 
@@ -158,8 +167,9 @@ const jsonOf = ({ id, title, ok, broken, wants, notes, variants }: LessonReport)
   problems: broken,
   wants,
   notes,
-  variants: variants.map(({ results, broken: _broken, ...rest }) => ({
+  variants: variants.map(({ results, broken: _broken, cached = false, ...rest }) => ({
     ...rest,
+    cached,
     checks: results.map(({ id: check, seed, outcome, message, hint, hash }) => ({
       id: check,
       seed,

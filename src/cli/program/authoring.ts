@@ -26,6 +26,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
       'write into each mutant.yaml which checks the mutant fails, and archive the edition of a drill or an exam',
     )
     .option('-k, --only <expr>', 'run only the checks that match, as with pytest -k')
+    .option('--no-cache', 'run everything, including what has not changed since it last passed')
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)
     .addHelpText('after', ending('check'))
     .action(async (paths: string[], options: CheckCommand) =>
