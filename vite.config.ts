@@ -1,7 +1,9 @@
 import react from '@vitejs/plugin-react'
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { ROOT } from './src/cli/system/paths.ts'
 import { REDOC } from './tools/redoc.ts'
+import { sharingAProcess } from './tools/testing/isolation.ts'
+import { runnerOf, testFiles } from './tools/testing/places.ts'
 import { anyCourse } from './tools/vite/any-course.ts'
 import { lessons } from './tools/vite/lessons.ts'
 import { oneLanguage } from './tools/vite/one-language.ts'
@@ -23,6 +25,15 @@ const groups = (
     ['monaco', /monaco-editor[\\/]esm[\\/]vs[\\/]editor[\\/]editor\.api\.js$/],
   ] as const
 ).map(([name, test], i) => ({ name, test, priority: 5 - i }))
+
+function testProjects(): TestProjectConfiguration[] {
+  const files = testFiles().filter((file) => runnerOf(file) === 'node')
+  const shared = sharingAProcess(files)
+  return [
+    { extends: true, test: { name: 'isolated', include: files.filter((file) => !shared.includes(file)) } },
+    { extends: true, test: { name: 'shared', include: shared, isolate: false } },
+  ]
+}
 
 /** The mode `any-course` builds a page that gets its course afterwards. */
 export default defineConfig(({ mode }) => ({
@@ -60,7 +71,7 @@ export default defineConfig(({ mode }) => ({
   // hangs meets them.
   test: {
     maxWorkers: '100%',
-    include: ['tests/**/*.test.ts', 'tests/**/*.test.tsx'],
+    projects: mode === 'test' ? testProjects() : [],
     environment: 'node',
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -275,7 +275,7 @@ describe('a world', () => {
         expect(replay.log.hash()).toBe(live.log.hash())
         expect(replay.recorded()).toEqual(JSON.parse(JSON.stringify(live.recorded())))
       }),
-      { numRuns: 40 },
+      { numRuns: 40, seed: 7 },
     )
   })
 
@@ -296,7 +296,7 @@ describe('a world', () => {
         const ends = [...events(world, 'http.response'), ...events(world, 'http.failed')].map((e) => e.exchange)
         expect(new Set(ends).size).toBe(ends.length)
       }),
-      { numRuns: 40 },
+      { numRuns: 40, seed: 7 },
     )
   })
 
@@ -321,7 +321,7 @@ describe('a world', () => {
           expect(world.log.hash()).toBe(hash)
         }
       }),
-      { numRuns: 40 },
+      { numRuns: 40, seed: 7 },
     )
   })
 

@@ -4,9 +4,10 @@ import { ROOT } from '../../src/cli/system/paths.ts'
 import { readArguments } from '../../tools/testing/arguments.ts'
 import { before } from '../../tools/testing/change.ts'
 import { failuresIn } from '../../tools/testing/failures.ts'
+import { sharingAProcess } from '../../tools/testing/isolation.ts'
 import { inOrder, isAffected } from '../../tools/testing/order.ts'
 import { filesOf, matches, quickFiles, runnerOf, suiteOf, testFiles } from '../../tools/testing/places.ts'
-import { slowest, slowestText } from '../../tools/testing/slowest.ts'
+import { durationText, slowest, slowestText } from '../../tools/testing/slowest.ts'
 import { QUICK, SUITES, type Suite } from '../../tools/testing/suites.ts'
 
 describe('the test files of the tree', () => {
@@ -99,6 +100,25 @@ it('the slowest test files are told from the reports of both runners', () => {
     'The slowest test files:\n     5.0 s  tests/browser/b.spec.ts\n     2.5 s  tests/kernel/a.test.ts',
   )
   expect(slowest([node, browser], 1)).toHaveLength(1)
+})
+
+it('a quick run that exceeds its budget says what to do', () => {
+  expect(durationText(599.9)).toBe('The quick tests took 9 min 59 s.')
+  expect(durationText(601)).toMatch(/took 10 min 1 s, and should take 10 min\..*suites\.ts/)
+})
+
+it('test files share a process unless they, or something that they import, leave state behind', () => {
+  const importing = (name: string, kind = ''): string => `import ${kind}{\n  x,\n} from '${name}'\n`
+  const files: Record<string, string> = {
+    'tests/plain.test.ts': importing('./cycle.ts') + importing('../src/process/virtual-clocks.ts', 'type '),
+    'tests/cycle.ts': importing('./plain.test.ts'),
+    'tests/mocks.test.ts': importing('./cycle.ts') + importing('./helper.ts'),
+    'tests/helper.ts': ['vi', 'useFakeTimers()'].join('.'),
+    'tests/clocks.test.ts': importing('./cycle.ts', 'type ') + importing('../src/engine.ts'),
+    'src/engine.ts': "await import('./process/virtual-clocks.ts')",
+  }
+  const tests = Object.keys(files).filter((file) => file.endsWith('.test.ts'))
+  expect(sharingAProcess(tests, (file) => files[file] ?? '')).toEqual(['tests/plain.test.ts'])
 })
 
 it('the tests that failed are told from the reports of both runners, with what they said', () => {

@@ -20,6 +20,8 @@ export const testFiles = (): string[] =>
     .filter((name) => /\.(test|spec)\.tsx?$/.test(name))
 
 export function matches(pattern: string, file: string): boolean {
+  if (!pattern.includes('*')) return pattern === file
+  if (!file.startsWith(pattern.slice(0, pattern.indexOf('*')))) return false
   const parts = pattern.split('*').map((part) => part.replaceAll(/[.+?^${}()|[\]\\]/g, String.raw`\$&`))
   return new RegExp(`^${parts.join('[^/]*')}$`).test(file)
 }

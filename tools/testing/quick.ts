@@ -4,6 +4,7 @@ import { ROOT } from '../../src/cli/system/paths.ts'
 import { add, oneCheck, type Counts } from './counts.ts'
 import { quickFiles } from './places.ts'
 import { bin, runFiles, runTool } from './run.ts'
+import { durationText } from './slowest.ts'
 
 /**
  * The parts of `npm test`: set-up and build, types, lint, quick tests in Node, quick tests in Chromium. All of them
@@ -76,5 +77,6 @@ export async function runQuick(names: string[] = []): Promise<Counts> {
   const started = wanted(names).map((part) => [part, parts[part]()] as const)
   let counts: Counts = { passed: 0, failed: 0 }
   for (const [part, end] of started) counts = add(counts, await section(part, end))
+  console.log(`\n${durationText(process.uptime())}`)
   return counts
 }

@@ -28,3 +28,14 @@ export const slowestText = (reports: readonly Report[], count = 10): string =>
     'The slowest test files:',
     ...slowest(reports, count).map(({ file, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${file}`),
   ].join('\n')
+
+/** The minutes that `npm test` should take in a fresh clone on two cores. Machines differ, so no run fails over it. */
+const BUDGET = 10
+
+export function durationText(seconds: number): string {
+  const took = `The quick tests took ${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`
+  return seconds <= 60 * BUDGET
+    ? `${took}.`
+    : `${took}, and should take ${BUDGET} min. Unless this machine is slow or busy, speed up the slowest files, or move ` +
+        'them into a suite (tools/testing/suites.ts).'
+}

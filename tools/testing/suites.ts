@@ -118,6 +118,17 @@ export const SUITES: Suite[] = [
     ],
     dependsOn: LAB,
   },
+  {
+    name: 'judging',
+    files: [
+      ...['learner-tests', 'failures', 'experiment'].map((name) => `tests/checks/grade/${name}.test.ts`),
+      'tests/runtime/searching-checks.test.ts',
+      'tests/cli/variants.test.ts',
+    ],
+    dependsOn: [...LAB, 'src/checks', 'src/cli', 'src/course/lesson'],
+  },
+  { name: 'limits', files: ['tests/process/limits.test.ts'], dependsOn: LAB },
+  { name: 'native', files: ['tests/python/native/machine.test.ts'], dependsOn: ['python/native', 'src/lab/export'] },
   { name: 'postgres', files: ['tests/servers/postgres/*.test.ts'], dependsOn: LAB },
   { name: 'parity', files: ['tests/parity/*.test.ts'], dependsOn: [...LAB, 'tests/parity', 'tools/parity'] },
   {
@@ -191,6 +202,11 @@ export const SUITES: Suite[] = [
     name: 'chosen-lessons',
     files: ['tests/cli/chosen-lessons.test.ts'],
     dependsOn: [...LAB, 'lessons', 'src/cli', 'src/course/lesson'],
+  },
+  {
+    name: 'revocation',
+    files: ['tests/cli/certify/revocation.test.ts'],
+    dependsOn: ['src/cli', 'src/course/certify'],
   },
   {
     name: 'class',
