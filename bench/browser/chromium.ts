@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { chromium, type BrowserContext, type Page } from 'playwright-core'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import type { BrowserContext, Page } from 'playwright-core'
 import { SPARE_AFTER } from '../../src/runtime/client/remote-runtime.ts'
+import { launchWithProfile } from './launch.ts'
 import { serveSite } from './site.ts'
 import type { Ours } from './entry.ts'
 
@@ -18,11 +18,7 @@ export interface Bed {
 export async function openBed(): Promise<Bed> {
   const server = await serveSite()
   const profile = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-profile-'))
-  const context = await chromium.launchPersistentContext(profile, {
-    executablePath: ensureChromium(),
-    headless: true,
-    args: [...CHROMIUM_FLAGS, '--disk-cache-size=2000000000'],
-  })
+  const context = await launchWithProfile(profile, {}, '--disk-cache-size=2000000000')
   return {
     context,
     async open(side) {

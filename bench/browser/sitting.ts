@@ -1,22 +1,16 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { chromium, type BrowserContext, type Page } from 'playwright-core'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import type { BrowserContext, Page } from 'playwright-core'
 import { serve } from '../../src/cli/site/serve.ts'
 import { DIST } from '../../src/cli/system/paths.ts'
+import { launchWithProfile } from './launch.ts'
 
 /** Runs `work` with the built site and a Chromium whose profile is on disk, as a candidate's is. */
 export async function withSite<T>(work: (context: BrowserContext, url: string) => Promise<T>): Promise<T> {
   const server = await serve({ root: DIST, port: 0 })
   const profile = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-profile-'))
-  const context = await chromium.launchPersistentContext(profile, {
-    executablePath: ensureChromium(),
-    args: CHROMIUM_FLAGS,
-    viewport: { width: 1440, height: 900 },
-    serviceWorkers: 'block',
-  })
-  context.setDefaultTimeout(1_800_000)
+  const context = await launchWithProfile(profile, { viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
   try {
     return await work(context, server.url)
   } finally {

@@ -1,7 +1,7 @@
-import { chromium, type Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import { DIST } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { launch, openPage } from '../browser/launch.ts'
 import type { Bench } from '../kit/bench.ts'
 import { now } from '../kit/clock.ts'
 import { byTurns } from '../kit/rounds.ts'
@@ -44,10 +44,10 @@ export const bench: Bench = {
   async measure(rounds) {
     const python = await benchPython()
     const site = await serve({ root: DIST, port: 0 })
-    const browser = await chromium.launch({ executablePath: ensureChromium(), headless: true, args: CHROMIUM_FLAGS })
+    const browser = await launch()
     const server = await startPyrightServer({ 'main.py': PROGRAM }, python)
     try {
-      const page = await openEditor(await browser.newPage({ viewport: { width: 1440, height: 900 } }), site.url)
+      const page = await openEditor(await openPage(browser), site.url)
       return await byTurns(rounds, () => listAfterDot(page), await answerAfterDot(server))
     } finally {
       server.stop()
@@ -64,7 +64,7 @@ async function openEditor(page: Page, url: string): Promise<Page> {
   await page.evaluate((text) => navigator.clipboard.writeText(text), PROGRAM)
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('ControlOrMeta+v')
-  await page.locator('[data-python="ready"]').waitFor({ timeout: 120_000 })
+  await page.locator('[data-python="ready"]').waitFor()
   return page
 }
 

@@ -1,11 +1,14 @@
+import type { BrowserContext } from 'playwright-core'
 import { running, usageOf, withSite } from '../browser/sitting.ts'
 import type { Bench } from '../kit/bench.ts'
 import { now } from '../kit/clock.ts'
 import { rounded } from '../kit/line.ts'
 
 const DRILL = '08-capstone/01-incident-drill'
-/** Milliseconds until the editor has read its libraries and the incident has begun. */
+/** Milliseconds until the incident has begun and the page counts as unattended. */
 const SETTLE = 45_000
+/** How long (ms) the drill is then watched in use. That is too short for the page to count as unattended again. */
+const IN_USE = 25_000
 
 export const bench: Bench = {
   name: 'drill',
@@ -32,6 +35,7 @@ export const bench: Bench = {
       const after = await usageOf(context)
       const percent = (part: keyof typeof after): number =>
         (100 * (after[part].seconds - before[part].seconds)) / (minutes * 60)
+      const inUse = await withEditorInUse(context)
       return {
         ours: [after.sandbox.mb + after.page.mb],
         peer: [],
@@ -42,7 +46,25 @@ export const bench: Bench = {
           lab_percent_of_core: rounded(percent('sandbox')),
           page_percent_of_core: rounded(percent('page')),
           start_s: rounded(start / 1000),
+          ...inUse,
         },
       }
     }),
+}
+
+/** Measures the same drill once the candidate has turned to the code, which loads Pyright and Ruff. */
+async function withEditorInUse(context: BrowserContext): Promise<Record<string, number>> {
+  const page = context.pages()[0]!
+  await page.getByTestId('editor').hover()
+  await page.locator('[data-python="ready"]').waitFor()
+  await page.waitForTimeout(SETTLE)
+  await page.mouse.move(0, 0)
+  const before = await usageOf(context)
+  await page.waitForTimeout(IN_USE)
+  const after = await usageOf(context)
+  const seconds = after.sandbox.seconds + after.page.seconds - before.sandbox.seconds - before.page.seconds
+  return {
+    in_use_mb: rounded(after.sandbox.mb + after.page.mb),
+    in_use_percent_of_core: rounded((100_000 * seconds) / IN_USE),
+  }
 }

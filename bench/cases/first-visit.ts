@@ -1,8 +1,8 @@
 import path from 'node:path'
-import { chromium, type Browser } from 'playwright-core'
+import type { Browser } from 'playwright-core'
 import { serve } from '../../src/cli/site/serve.ts'
 import { IMAGE } from '../../src/cli/system/paths.ts'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { launch, openPage } from '../browser/launch.ts'
 import { ourFirstVisit, peerFirstAnswer } from '../browser/chromium.ts'
 import { serveOver } from '../browser/network.ts'
 import { makeSite } from '../browser/site.ts'
@@ -30,7 +30,7 @@ export const bench: Bench = {
     met: (line) => times(NETWORK_BUDGET).met(line) && Number(line['local_ratio']) >= LOCAL_BUDGET,
   },
   async measure(rounds) {
-    const browser = await chromium.launch({ executablePath: ensureChromium(), headless: true, args: CHROMIUM_FLAGS })
+    const browser = await launch()
     const root = await makeSite()
     // As `npm start` serves the sandbox.
     const near = await serve({ root: [path.dirname(IMAGE), root], port: 0 })
@@ -86,12 +86,11 @@ async function visit(
   url: string,
   measure: typeof ourFirstVisit,
 ): Promise<{ taken: number; fromFirstFetch: number }> {
-  const context = await browser.newContext()
-  const page = await context.newPage()
+  const page = await openPage(browser)
   const begun = performance.now()
   await page.goto(url)
   const fromFirstFetch = await measure(page)
   const taken = performance.now() - begun
-  await context.close()
+  await page.close()
   return { taken, fromFirstFetch }
 }

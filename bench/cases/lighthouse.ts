@@ -1,9 +1,9 @@
-import { chromium } from 'playwright-core'
 import { DIST } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { launch } from '../browser/launch.ts'
 import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
+import { PATIENCE_MS } from '../kit/patience.ts'
 import { inProcessorTime, type TraceEvent } from '../kit/processor-time.ts'
 import { freePort } from '../peers/uvicorn.ts'
 
@@ -14,6 +14,8 @@ import { freePort } from '../peers/uvicorn.ts'
 interface Flags {
   port: number
   onlyCategories: string[]
+  maxWaitForFcp: number
+  maxWaitForLoad: number
 }
 interface Artifacts {
   Trace: { traceEvents: TraceEvent[] }
@@ -96,13 +98,9 @@ async function load(): Promise<Lighthouse> {
  */
 async function visit(lighthouse: Lighthouse, url: string): Promise<Result> {
   const port = await freePort()
-  const browser = await chromium.launch({
-    executablePath: ensureChromium(),
-    headless: true,
-    args: [...CHROMIUM_FLAGS, `--remote-debugging-port=${port}`],
-  })
+  const browser = await launch(`--remote-debugging-port=${port}`)
   try {
-    const flags = { port, onlyCategories: CATEGORIES }
+    const flags = { port, onlyCategories: CATEGORIES, maxWaitForFcp: PATIENCE_MS, maxWaitForLoad: PATIENCE_MS }
     const seen = await lighthouse.default(url, flags)
     if (!seen) throw new Error(`Lighthouse has seen nothing of ${url}`)
     inProcessorTime(seen.artifacts.Trace.traceEvents)

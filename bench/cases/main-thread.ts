@@ -1,13 +1,14 @@
-import { chromium, type Browser, type Page } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import { openBusyLab, runUntilEvents } from '../../tests/browser/busy.ts'
 import { openFile, openLesson, replaceFile } from '../../tests/browser/page.ts'
 import { runTrouble, TROUBLES } from '../../tests/browser/troubles.ts'
 import { DIST } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { launch, openPage } from '../browser/launch.ts'
 import { longestTask } from '../browser/tracing.ts'
 import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
+import { PATIENCE_MS } from '../kit/patience.ts'
 
 const BUDGET_MS = 100
 const EVENTS = 4000
@@ -27,7 +28,7 @@ const BUSY: Load[] = Object.entries(PANELS).map(([panel, key]) => ({
     await openBusyLab(page)
     await page.keyboard.press(key)
   },
-  run: (page) => runUntilEvents(page, EVENTS),
+  run: (page) => runUntilEvents(page, EVENTS, { timeout: PATIENCE_MS }),
 }))
 const BROKEN: Load[] = TROUBLES.map((trouble) => ({
   name: trouble.name.replaceAll(/\W+/g, '_'),
@@ -51,7 +52,7 @@ export const bench: Bench = {
   browser: true,
   async measure(rounds) {
     const server = await serve({ root: DIST, port: 0 })
-    const browser = await chromium.launch({ executablePath: ensureChromium(), headless: true, args: CHROMIUM_FLAGS })
+    const browser = await launch()
     try {
       const each: Record<string, number> = {}
       for (const load of [...BUSY, ...BROKEN]) {
@@ -69,7 +70,7 @@ export const bench: Bench = {
 }
 
 async function longestOf(browser: Browser, baseURL: string, load: Load): Promise<number> {
-  const page = await browser.newPage({ baseURL, viewport: { width: 1440, height: 900 } })
+  const page = await openPage(browser, { baseURL })
   await load.open(page)
   await browser.startTracing(page, { categories: ['toplevel', 'devtools.timeline'] })
   await load.run(page)

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib'
-import { chromium, type Browser, type Request } from 'playwright-core'
+import type { Browser, Request } from 'playwright-core'
 import { DIST } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { launch, openPage } from '../browser/launch.ts'
 import type { Bench } from '../kit/bench.ts'
 import { rounded } from '../kit/line.ts'
 
@@ -23,7 +23,7 @@ export const bench: Bench = {
   browser: true,
   async measure() {
     const server = await serve({ root: DIST, port: 0 })
-    const browser = await chromium.launch({ executablePath: ensureChromium(), headless: true, args: CHROMIUM_FLAGS })
+    const browser = await launch()
     try {
       const index = await visit(browser, server.url, false)
       const [address] = index.lessons
@@ -57,8 +57,7 @@ interface Script {
  * later ones.
  */
 async function visit(browser: Browser, url: string, hasEditor: boolean): Promise<Visit> {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 } })
-  const page = await context.newPage()
+  const page = await openPage(browser)
   const asked: Request[] = []
   page.on('request', (request) => {
     if (SCRIPT.test(request.url())) asked.push(request)
@@ -72,7 +71,7 @@ async function visit(browser: Browser, url: string, hasEditor: boolean): Promise
     .evaluateAll((found) => found.map((one) => (one as HTMLAnchorElement).href))
   const first = asked.findIndex((request) => EDITOR.test(request.url()))
   const scripts = await Promise.all(asked.map(scriptOf))
-  await context.close()
+  await page.close()
   const border = first < 0 ? scripts.length : first
   return { before: scripts.slice(0, border), after: scripts.slice(border), lessons }
 }

@@ -1,7 +1,7 @@
-import { chromium, type Browser, type Page } from 'playwright-core'
+import type { Browser, Page } from 'playwright-core'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../../tests/page/ui/panels/harness/built.ts'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { launch, openPage } from '../browser/launch.ts'
 import { busyFrames } from '../browser/tracing.ts'
 import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
@@ -26,7 +26,7 @@ export const bench: Bench = {
   },
   async measure(rounds) {
     const harness = await serveHarness()
-    const browser = await chromium.launch({ executablePath: ensureChromium(), headless: true, args: CHROMIUM_FLAGS })
+    const browser = await launch()
     try {
       const figures: Figures[] = []
       for (let round = 0; round < rounds; round++) figures.push(await look(browser, harness.base, EVENTS))
@@ -58,10 +58,10 @@ interface Figures {
 }
 
 async function look(browser: Browser, base: string, events: number): Promise<Figures> {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+  const page = await openPage(browser)
   await page.goto(`${base}?events=${events}&atonce=${events}&panel=events&pace=paused`, { waitUntil: 'networkidle' })
   // The panels read a log over several frames.
-  await page.getByRole('tab', { name: `Events ${events / 1000}k` }).waitFor({ state: 'attached', timeout: 120_000 })
+  await page.getByRole('tab', { name: `Events ${events / 1000}k` }).waitFor({ state: 'attached' })
   await page.waitForLoadState('networkidle')
   const firstPaint = await paintOf(page)
   const [middle, bar] = await middleOf(page, '[role=slider]')

@@ -1,21 +1,37 @@
-import { chromium, type Page } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import { readExported } from '../../src/cli/commands/export.ts'
-import { openFile, openLesson, replaceFile } from '../../tests/browser/page.ts'
+import { editorReady, openFile, openLesson, replaceFile } from '../../tests/browser/page.ts'
 import { DIST, ROOT } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
-import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { launch, openPage } from '../browser/launch.ts'
 import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
 import { checkNatively } from '../peers/checks.ts'
 
 const LESSON = '04-resilience/01-timeouts'
+const FILE = 'orders/main.py'
 const BUDGET_MS = 3000
+/** How many times as long as a later check the first one may take. */
+const FIRST_TIMES = 2
+/** Learners read for at least this long before they act. */
+const READING_MS = 15_000
 /** Learners look up from the keyboard before they press Check. */
 const PAUSE_MS = 4000
 
 interface Shown {
   first: number
   whole: number
+}
+
+interface Checks {
+  /** The first check of a new visitor, who reads and edits but does not press Run. */
+  first: Shown
+  /** One after each further edit. */
+  later: Shown[]
+  /** The first check after returning to the solved lesson, without an edit. */
+  reopened: Shown
+  /** The same, but pressed as soon as the editor appears, while the sandbox is still loading. */
+  atOnce: Shown
 }
 
 export const bench: Bench = {
@@ -25,39 +41,54 @@ export const bench: Bench = {
   against: 'its ten checks, once each, natively: CPython, uvicorn, toxiproxy and pytest in real time',
   unit: 'ms',
   better: 'less',
-  budget: { text: '3 s', met: (line) => line.ours <= BUDGET_MS },
+  budget: {
+    text: '3 s; the first at most twice a later one',
+    met: (line) => line.ours <= BUDGET_MS && Number(line['first_times']) <= FIRST_TIMES,
+  },
   rounds: 5,
   browser: true,
   async measure(rounds) {
     const lesson = await readExported(`${ROOT}/lessons/${LESSON}`, true)
-    const shown = await inPage(lesson.files['orders/main.py'] as string, rounds)
-    const peer = await checkNatively(lesson)
+    const { first, later, reopened, atOnce } = await inPage(lesson.files[FILE] as string, rounds)
+    const ours = later.map(({ whole }) => whole)
     return {
-      ours: shown.map(({ whole }) => whole),
-      peer: [peer],
-      extra: { first_result_ms: rounded(median(shown.map(({ first }) => first))) },
+      ours,
+      peer: [await checkNatively(lesson)],
+      extra: {
+        first_result_ms: rounded(median(later.map((shown) => shown.first))),
+        first_check_ms: rounded(first.whole),
+        reopened_ms: rounded(reopened.whole),
+        first_times: rounded(Math.max(first.whole, reopened.whole) / median(ours)),
+        at_once_ms: rounded(atOnce.whole),
+      },
     }
   },
 }
 
-async function inPage(solution: string, rounds: number): Promise<Shown[]> {
+async function inPage(solution: string, rounds: number): Promise<Checks> {
   const server = await serve({ root: DIST, port: 0 })
-  const browser = await chromium.launch({ executablePath: ensureChromium(), headless: true, args: CHROMIUM_FLAGS })
+  const browser = await launch()
   try {
-    const page = await browser.newPage({ baseURL: server.url, viewport: { width: 1440, height: 900 } })
-    await openLesson(page, `./#/lesson/${LESSON}`)
-    await openFile(page, 'orders/main.py')
-    const found: Shown[] = []
-    // The first round is a warm-up, as elsewhere.
-    for (let round = 0; round <= rounds; round++) {
-      await replaceFile(page, `${solution}\n# ${round}\n`)
+    const page = await openPage(browser, { baseURL: server.url })
+    const editAndCheck = async (name: string): Promise<Shown> => {
+      await replaceFile(page, `${solution}\n# ${name}\n`)
       await page.waitForTimeout(PAUSE_MS)
-      found.push(await check(page))
-      process.stderr.write(
-        `  round ${round}: first result ${found.at(-1)!.first.toFixed(0)} ms, verdict ${found.at(-1)!.whole.toFixed(0)} ms\n`,
-      )
+      return check(page, name)
     }
-    return found.slice(1)
+    const reopenAndCheck = async (name: string, afterMs: number): Promise<Shown> => {
+      await page.reload()
+      await editorReady(page)
+      await page.waitForTimeout(afterMs)
+      return check(page, name)
+    }
+    await openLesson(page, `./#/lesson/${LESSON}`)
+    await page.waitForTimeout(READING_MS)
+    await openFile(page, FILE)
+    const first = await editAndCheck('first')
+    const later: Shown[] = []
+    for (let round = 1; round <= rounds; round++) later.push(await editAndCheck(`round ${round}`))
+    const reopened = await reopenAndCheck('reopened', READING_MS)
+    return { first, later, reopened, atOnce: await reopenAndCheck('at once', 0) }
   } finally {
     await browser.close()
     await server.close()
@@ -65,7 +96,7 @@ async function inPage(solution: string, rounds: number): Promise<Shown[]> {
 }
 
 /** Returns the times by the page's own clock, from the click until the first result and the verdict are visible. */
-async function check(page: Page): Promise<Shown> {
+async function check(page: Page, name: string): Promise<Shown> {
   const button = page.getByRole('button', { name: 'Check', exact: true }).first()
   const watching = await button.evaluateHandle((element) => ({
     shown: new Promise<Shown>((resolve) => {
@@ -88,5 +119,7 @@ async function check(page: Page): Promise<Shown> {
     }),
   }))
   await button.click()
-  return watching.evaluate(({ shown }) => shown)
+  const times = await watching.evaluate(({ shown }) => shown)
+  process.stderr.write(`  ${name}: first result ${times.first.toFixed(0)} ms, verdict ${times.whole.toFixed(0)} ms\n`)
+  return times
 }

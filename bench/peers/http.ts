@@ -1,21 +1,21 @@
 import http from 'node:http'
 import { setTimeout as pause } from 'node:timers/promises'
 import { now } from '../kit/clock.ts'
+import { PATIENCE_MS } from '../kit/patience.ts'
 
 export interface Answer {
   status: number
   text: string
 }
 
-/** Generous limits (ms), because a start may take long, and so may a response under load. */
-const TIMEOUT_MS = 5000
-const TIMEOUT_UNDER_LOAD_MS = 60_000
+/** A poll that gets no response within this time (ms) is repeated: a server that is reloading may never answer it. */
+const POLL_TIMEOUT_MS = 5000
 
 /** Sends one GET with Node's own client. */
 function getOnce(url: string, agent?: http.Agent): Promise<Answer> {
   return new Promise((resolve, reject) => {
     http
-      .get(url, { agent: agent ?? false, timeout: agent ? TIMEOUT_UNDER_LOAD_MS : TIMEOUT_MS }, (response) => {
+      .get(url, { agent: agent ?? false, timeout: agent ? PATIENCE_MS : POLL_TIMEOUT_MS }, (response) => {
         let text = ''
         response.setEncoding('utf8').on('data', (chunk: string) => {
           text += chunk
@@ -30,7 +30,6 @@ function getOnce(url: string, agent?: http.Agent): Promise<Answer> {
   })
 }
 
-const READY_WITHIN_MS = 60_000
 const POLL_MS = 2
 
 /** Repeats a request until the response fits, because a starting service refuses connections. */
@@ -39,12 +38,12 @@ export async function untilAnswer(
   fits: (answer: Answer) => boolean = (answer) => answer.status === 200,
 ): Promise<void> {
   const begun = now()
-  while (now() - begun < READY_WITHIN_MS) {
+  while (now() - begun < PATIENCE_MS) {
     const answer = await getOnce(url).catch(() => null)
     if (answer !== null && fits(answer)) return
     await pause(POLL_MS)
   }
-  throw new Error(`${url} did not answer as expected within ${READY_WITHIN_MS / 1000} s`)
+  throw new Error(`${url} did not answer as expected within ${PATIENCE_MS / 1000} s`)
 }
 
 export const keptAlive = (connections: number): http.Agent =>

@@ -44,14 +44,14 @@ export async function openBusyLab(page: Page): Promise<void> {
 }
 
 /** Runs the lab until this many events have arrived. */
-export async function runUntilEvents(page: Page, enough: number): Promise<void> {
+export async function runUntilEvents(page: Page, enough: number, patience = SLOW): Promise<void> {
   await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
   await servicesReady(page, 'payments')
-  await eventsAbove(page, enough)
+  await eventsAbove(page, enough, patience)
 }
 
-export const eventsAbove = (page: Page, count: number): Promise<void> =>
-  expect.poll(() => eventsTold(page), SLOW).toBeGreaterThan(count)
+export const eventsAbove = (page: Page, count: number, patience = SLOW): Promise<void> =>
+  expect.poll(() => eventsTold(page), patience).toBeGreaterThan(count)
 
 /** Returns "Events 4.2k" as a number. */
 export async function eventsTold(page: Page): Promise<number> {

@@ -1,4 +1,7 @@
-import { expect, type Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
+
+// The benchmarks use these steps too. So they wait with `waitFor`, which follows the page's time limit: outside a test,
+// `expect` gives up after five seconds.
 
 /** The address of a lesson with two services. */
 export const LESSON = './#/lesson/04-resilience/01-timeouts'
@@ -12,7 +15,7 @@ export async function openLesson(page: Page, address = LESSON): Promise<void> {
 }
 
 export async function editorReady(page: Page): Promise<void> {
-  await expect(page.locator('.monaco-editor .view-line').first()).toBeVisible()
+  await page.locator('.monaco-editor .view-line').first().waitFor()
 }
 
 /** Python starts slowly while other tests keep the machine busy. */
@@ -21,9 +24,7 @@ export const SLOW = { timeout: 90_000 }
 /** Waits until the map shows these services as ready. */
 export async function servicesReady(page: Page, ...services: string[]): Promise<void> {
   for (const service of services)
-    await expect(page.getByRole('button', { name: new RegExp(`^(Service|Function) ${service}.*ready`) })).toBeVisible(
-      SLOW,
-    )
+    await page.getByRole('button', { name: new RegExp(`^(Service|Function) ${service}.*ready`) }).waitFor()
 }
 
 /** Moves the cursor to the very start of the file, and types. */
@@ -39,13 +40,13 @@ export const code = (page: Page) => page.getByTestId('editor').locator('.view-li
 export async function openPanel(page: Page, title: string): Promise<void> {
   const tab = page.getByRole('tab', { name: new RegExp(`^${title}`) })
   const more = page.getByRole('button', { name: 'More', exact: true })
-  await expect(tab.or(more).first()).toBeVisible()
+  await tab.or(more).first().waitFor()
   if ((await tab.count()) > 0) await tab.click()
   else {
     await more.click()
     await page.getByRole('menuitem', { name: title }).click()
   }
-  await expect(tab).toHaveAttribute('aria-selected', 'true')
+  await tab.and(page.getByRole('tab', { selected: true })).waitFor()
 }
 
 /** Opens a file of the project through the palette. */

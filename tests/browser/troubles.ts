@@ -1,5 +1,5 @@
-import { expect, type Page } from '@playwright/test'
-import { servicesReady, SLOW } from './page.ts'
+import type { Page } from '@playwright/test'
+import { servicesReady } from './page.ts'
 
 /** Programs that each break the service of the first lesson in another way, and the page's message. */
 export const COMPOSE = 'compose.yaml'
@@ -96,5 +96,5 @@ export async function runTrouble(page: Page, { visit = false, says }: Trouble): 
     .getByRole('region', { name: 'Code' })
     .getByRole('alert')
     .or(page.getByRole('log', { name: 'Logs' }))
-  await expect(told.filter({ hasText: says }).first()).toBeVisible(SLOW)
+  await told.filter({ hasText: says }).first().waitFor()
 }
