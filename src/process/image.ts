@@ -50,7 +50,7 @@ export interface SandboxImage {
   /**
    * Zip archives of the standard library, of the installed packages, and of python/faultline. All instances share them.
    */
-  stdlib: Uint8Array
+  stdlib: Archive
   site: Archive
   faultline: Uint8Array
   /** Unpacked packages with native extensions, by path below NATIVE_ROOT. */
@@ -97,6 +97,9 @@ export const MORE_FILE = 'more.bin'
 
 /** An optional file: pages that extend those of MORE_FILE for programs with a database (preloaded.ts). */
 export const DATABASE_FILE = 'memory/database.bin'
+
+/** An optional file: pages that extend the snapshot for services that need little more (preloaded.ts). */
+export const SERVICE_FILE = 'memory/service.bin'
 
 /** The path to which Pyodide's own loader writes the standard library. */
 export const STDLIB_ZIP = '/lib/python314.zip'

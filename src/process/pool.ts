@@ -1,6 +1,6 @@
 import type { Inference } from '../contract/inference.ts'
 import { createInference } from './inference/inference.ts'
-import { DATABASE_FILE, type OptionalFiles, type SandboxImage } from './image.ts'
+import { DATABASE_FILE, SERVICE_FILE, type OptionalFiles, type SandboxImage } from './image.ts'
 import { captureFiles, restoreFiles } from './filesystem.ts'
 import { createInstance, type Instance } from './instance.ts'
 import type { EntryPoints, Machine } from './machine.ts'
@@ -13,7 +13,7 @@ import {
   type SnapshotExtension,
 } from './snapshot-extension.ts'
 import { SavedMemory } from './saved-memory.ts'
-import { DATABASE, MORE, type Preloaded } from './preloaded.ts'
+import { DATABASE, MORE, SERVICE, type Preloaded } from './preloaded.ts'
 import { PackPool } from './pack-pool.ts'
 import { preload } from './make-snapshot.ts'
 
@@ -128,7 +128,7 @@ export class MachinePool {
   private async findLarger(memory: Preloaded, machine: Machine, first: MemoryImage): Promise<SnapshotExtension> {
     const finding =
       this.finding.get(memory) ??
-      (memory === 'more' ? this.findMore(machine, first) : this.findDatabase(machine, first))
+      (memory === 'database' ? this.findDatabase(machine, first) : this.findOverFirst(memory, machine, first))
     this.finding.set(memory, finding)
     const larger = await finding
     this.larger.set(memory, larger)
@@ -136,18 +136,19 @@ export class MachinePool {
   }
 
   /** Returns the shipped extension if it fits, otherwise one that this machine makes. */
-  private async findMore(machine: Machine, first: MemoryImage): Promise<SnapshotExtension> {
+  private async findOverFirst(memory: Preloaded, machine: Machine, first: MemoryImage): Promise<SnapshotExtension> {
     const base = fingerprint(machine.instance, first)
-    const shipped = await this.image.more
+    const isService = memory === 'service'
+    const shipped = await (isService ? this.image.optional.bytes(SERVICE_FILE).catch(() => null) : this.image.more)
     const found = shipped && readExtension(shipped, base, first)
     if (found) return found
     // Making it imports modules from the archives.
     await this.image.rest
-    return readExtension(makeExtension(machine.instance, first, MORE, base), base, first)!
+    return readExtension(makeExtension(machine.instance, first, isService ? SERVICE : MORE, base), base, first)!
   }
 
   /**
-   * Like `findMore`. The pages extend those for programs that need more. They are fetched for the first program that
+   * Like `findOverFirst`. The pages extend those for programs that need more. They are fetched for the first program that
    * has a database.
    */
   private async findDatabase(machine: Machine, first: MemoryImage): Promise<SnapshotExtension> {

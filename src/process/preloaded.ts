@@ -4,11 +4,11 @@ import { pythonCommandOf } from './command-line.ts'
 import type { LeftFiles } from './filesystem.ts'
 
 /**
- * The modules imported before a program starts, so that no process spends time on them. Most services need only the
- * first memory image. It is a quarter smaller than the second, so it loads faster on a first visit. The third is
- * downloaded for the first program with a database.
+ * The modules imported before a program starts, so that no process spends time on them. Each interpreter holds its own
+ * copy of them, so a program gets the smallest memory image that serves it. Most services need only `first`. `more` is
+ * a third larger. `service` and `database` are downloaded for the first program that needs them.
  */
-export type Preloaded = 'first' | 'more' | 'database'
+export type Preloaded = 'first' | 'service' | 'more' | 'database'
 
 export const FIRST = words(`
 abc array ast asyncio asyncio.runners base64 bisect calendar codecs collections collections.abc concurrent.futures configparser contextlib
@@ -25,6 +25,9 @@ starlette starlette.middleware.base starlette.responses starlette.routing uvicor
 uvicorn.lifespan.off uvicorn.logging uvicorn.protocols.http.auto uvicorn.protocols.http.h11_impl uvicorn.middleware.proxy_headers
 uvicorn.loops.asyncio uvicorn.protocols.websockets.auto websockets python_multipart email_validator faultline.program.entry_points faultline.tls.public_ca
 `)
+
+/** In addition to FIRST: for services that export metrics or speak SQL, but need neither pytest nor an ORM. */
+export const SERVICE = words('prometheus_client psycopg psycopg.types.json psycopg_pool')
 
 export const MORE = words(`
 argparse cmath csv difflib email.mime.text email.policy getpass graphlib gzip html.parser http.server pprint smtplib statistics timeit
@@ -68,10 +71,17 @@ export function memoryFor({ argv, files, left }: Pick<ProcessSpec, 'argv' | 'fil
     !MORE_NAMES.has(module) && (KNOWN.has(topOf(module)) || own.has(topOf(module)))
   const asked = args.includes('-m') ? [`import ${args[args.indexOf('-m') + 1]}`] : []
   const imported = [...sources.map(([, text]) => text), ...args, ...asked].flatMap(importsOf)
-  if (imported.some((module) => DATABASES.has(topOf(module)) && !own.has(topOf(module)))) return 'database'
-  return /(^|\/)(uvicorn|fastapi|python[\d.]*)$/.test(program) && imported.every(isHere) ? 'first' : 'more'
+  const missing = imported.filter((module) => !isHere(module)).map(topOf)
+  if (/(^|\/)(uvicorn|fastapi|python[\d.]*)$/.test(program)) {
+    const wanted = missing.filter((name) => !IN_NO_IMAGE.has(name))
+    if (wanted.length === 0) return 'first'
+    if (wanted.every((name) => SERVICE.includes(name))) return 'service'
+  }
+  return missing.some((name) => DATABASES.has(name) && !own.has(name)) ? 'database' : 'more'
 }
 
+/** Packages that are imported from the archive in any case, and gain next to nothing from a larger image. */
+const IN_NO_IMAGE = new Set(['aiokafka'])
 const DATABASES = new Set(['sqlalchemy', 'sqlmodel', 'psycopg', 'psycopg_pool', 'psycopg2', 'asyncpg'])
 
 const decoder = new TextDecoder()

@@ -27,6 +27,18 @@ describe('what a program has imported before it starts', () => {
     expect(wants('import json\r\nfrom datetime import datetime\r\n')).toBe('first')
   })
 
+  it('has neither pytest nor an ORM for a service that only exports metrics, speaks SQL or uses Kafka', async () => {
+    expect(wants('from aiokafka import AIOKafkaConsumer')).toBe('first')
+    expect(wants('import aiokafka\nfrom prometheus_client import Counter')).toBe('service')
+    expect(wants('from psycopg.rows import dict_row\nfrom psycopg_pool import AsyncConnectionPool')).toBe('service')
+    expect(wants('import psycopg, tenacity')).toBe('database')
+    expect(wants('import psycopg', ['pytest'])).toBe('database')
+    expect(wants('import prometheus_client, structlog')).toBe('more')
+    const program =
+      'import sys, psycopg; print([m for m in ("psycopg_pool", "pytest", "sqlalchemy") if m in sys.modules])'
+    expect((await exec(['python', '-c', program], {})).stdout).toBe("['psycopg_pool']\n")
+  })
+
   it('is the larger one for whatever names anything else', () => {
     expect(wants('import tenacity')).toBe('more')
     expect(wants('from fastapi import FastAPI\nimport json, csv as c\n')).toBe('more')
@@ -44,10 +56,14 @@ describe('what a program has imported before it starts', () => {
     ).toBe('more')
   })
 
-  it.each(['tenacity', 'sqlalchemy'])(
+  it.each([
+    ['tenacity', 'pytest'],
+    ['sqlalchemy', 'pytest'],
+    ['prometheus_client', 'psycopg'],
+  ])(
     '[T1] is the same to the byte whether it came with the image or was made here: %s',
-    async (module) => {
-      const program = `import sys, ${module}, json, unittest.mock as m\nprint(id(${module}), id(m), id(object()), len(sys.modules), sys.modules["pytest"])`
+    async (module, other) => {
+      const program = `import sys, ${module}, json as m\nprint(id(${module}), id(m), id(object()), len(sys.modules), sys.modules["${other}"])`
       const run = async (from: MachinePool): Promise<string> => {
         let text = ''
         const limits = { ...LIMITS, output: 1e6 }
@@ -63,8 +79,9 @@ describe('what a program has imported before it starts', () => {
       }
       // The archives never arrive, so nothing can be imported from them.
       const shipped = await run(new MachinePool({ ...image, rest: new Promise(() => {}) }, { base }))
-      expect(shipped).toMatch(/^\d+ \d+ \d+ \d+ <module 'pytest' from/)
-      const bare = new MachinePool({ ...image, more: null }, { base })
+      expect(shipped).toMatch(new RegExp(String.raw`^\d+ \d+ \d+ \d+ <module '${other}' from`))
+      const optional = { ...image.optional, bytes: () => Promise.reject(new Error('not shipped')) }
+      const bare = new MachinePool({ ...image, more: null, optional }, { base })
       expect(await run(bare)).toBe(shipped)
       // Runs again in an interpreter that has had the larger memory, and then the smaller one.
       expect(await run(bare)).toBe(shipped)

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { CreateModule, ImageManifest, LoadPyodide, SandboxImage } from '../../src/process/image.ts'
-import { DATABASE, MORE } from '../../src/process/preloaded.ts'
+import { DATABASE, MORE, SERVICE } from '../../src/process/preloaded.ts'
 import { fingerprint, makeExtension, readExtension } from '../../src/process/snapshot-extension.ts'
 import { installPlatform } from '../../src/process/virtual-clocks.ts'
 import { MachinePool } from '../../src/process/pool.ts'
@@ -44,9 +44,9 @@ async function readImage(): Promise<SandboxImage> {
   }
 }
 
-const [target, moreTarget, databaseTarget] = process.argv.slice(2)
-if (target === undefined || moreTarget === undefined || databaseTarget === undefined)
-  throw new Error('usage: snapshot-program.ts FILE FILE FILE')
+const [target, moreTarget, databaseTarget, serviceTarget] = process.argv.slice(2)
+if (target === undefined || moreTarget === undefined || databaseTarget === undefined || serviceTarget === undefined)
+  throw new Error('usage: snapshot-program.ts FILE FILE FILE FILE')
 try {
   const image = await readImage()
   // On Node, Pyodide takes its entropy from node:crypto, whatever globalThis.crypto is.
@@ -72,6 +72,7 @@ try {
   image.more = Promise.resolve(more)
   const { instance: larger } = await pool.takeWith('more')
   writeAtomic(databaseTarget, makeExtension(larger, readExtension(more, clean, first)!.image, DATABASE, clean))
+  writeAtomic(serviceTarget, makeExtension((await pool.take()).instance, first, SERVICE, clean))
 } catch (error) {
   // Print only the message: for the error itself, Node would print the line of the minified engine that threw it.
   console.error(error instanceof Error ? error.message : String(error))

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { DATABASE_FILE, MORE_FILE, optionalPath } from '../../src/process/image.ts'
+import { DATABASE_FILE, MORE_FILE, optionalPath, SERVICE_FILE } from '../../src/process/image.ts'
 import { hashFolder, megabytes, sha256File } from '../../src/cli/system/files.ts'
 import { IMAGE, ROOT } from '../../src/cli/system/paths.ts'
 import type { Step } from '../steps.ts'
@@ -11,9 +11,9 @@ const MAKER = path.join(ROOT, 'tools/sandbox/snapshot-program.ts')
 
 /** Makes the memory of an interpreter that has imported everything. Each process starts as a copy of it. */
 export function snapshotStep(): Step {
-  const target = path.join(IMAGE, SNAPSHOT)
-  const more = path.join(IMAGE, MORE_FILE)
-  const database = path.join(IMAGE, optionalPath(DATABASE_FILE))
+  const outputs = [SNAPSHOT, MORE_FILE, optionalPath(DATABASE_FILE), optionalPath(SERVICE_FILE)].map((name) =>
+    path.join(IMAGE, name),
+  )
   return {
     name: 'Memory snapshot',
     inputs: [
@@ -23,11 +23,11 @@ export function snapshotStep(): Step {
       hashFolder(path.join(IMAGE, 'libs')),
       hashFolder(path.join(ROOT, 'src/process')),
     ],
-    outputs: [target, more, database],
+    outputs,
     async run(progress) {
-      await runMaker(target, more, database)
-      const [first, ...larger] = [target, more, database].map((file) => megabytes(fs.statSync(file).size))
-      progress.note(`${first}, and over it ${larger.join(' and ')}`)
+      await runMaker(...outputs)
+      const [first, ...larger] = outputs.map((file) => megabytes(fs.statSync(file).size))
+      progress.note(`${first}, and over it ${larger.join(', ')}`)
     },
   }
 }

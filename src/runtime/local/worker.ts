@@ -35,7 +35,8 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
     libs,
     manifest.snapshot ? parts.snapshot() : null,
   ])
-  const more = manifest.files.find((file) => file.path === MORE_FILE)
+  const moreFile = manifest.files.find((file) => file.path === MORE_FILE)
+  let more: SandboxImage['more'] | undefined
   const image: SandboxImage = {
     manifest,
     loadPyodide: loader['loadPyodide'] as LoadPyodide,
@@ -49,7 +50,14 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
     rest: null,
     rare: { 'rare.zip': null, 'cloud.zip': null },
     arriving: snapshot && snapshot.arriving,
-    more: more ? parts.more(more) : null,
+    // Read only when a program needs it, because this thread then keeps a copy of 23 MB.
+    get more() {
+      if (more === undefined) more = moreFile ? parts.more(moreFile) : null
+      return more
+    },
+    set more(pages) {
+      more = pages
+    },
     async fetchRare(archive) {
       askForRare(archive)
       image.rare[archive] = await parts.bytes(archive)
@@ -65,17 +73,17 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
       },
     },
   }
-  image.rest = Promise.all([parts.bytes('stdlib.zip'), parts.archive('site.zip')]).then(([stdlib, site]) => {
+  image.rest = Promise.all([parts.archive('stdlib.zip'), parts.archive('site.zip')]).then(([stdlib, site]) => {
     Object.assign(image, { stdlib, site, rest: null })
   })
   return image
 }
 
 /** Answers the requests of Pyodide's loader, which fetches its two files by name. Both are already here. */
-function answerFetches(image: SandboxImage): void {
+function answerFetches(parts: Parts): void {
   self.fetch = async (input) => {
     const url = typeof input === 'string' ? input : input instanceof URL ? input.href : input.url
-    if (url === `${NOWHERE}stdlib.zip`) return new Response(image.stdlib as BodyInit)
+    if (url === `${NOWHERE}stdlib.zip`) return new Response(await parts.bytes('stdlib.zip'))
     if (url === NOWHERE + INSTEAD_OF_STDLIB) return new Response()
     // The program is already compiled, so instance.ts never reads these bytes.
     if (url === `${NOWHERE}pyodide.asm.wasm`)
@@ -108,7 +116,7 @@ async function boot(port: MessagePort): Promise<void> {
   silenceInterpreter()
   progress('compile')
   const image = await imageOf(parts, (archive) => port.postMessage({ type: 'rare', runId: '', archive }))
-  answerFetches(image)
+  answerFetches(parts)
   const platform = installPlatform()
   progress('restore')
   const { pool, fit } = await openPool(image, {
