@@ -63,6 +63,8 @@ export interface ChecksInputs {
 
 export interface ChecksControl {
   store: ChecksStore
+  /** Prepares the first check, which no edit may precede. `isEdited`: the learner has returned to earlier work. */
+  sandboxLoaded(isEdited: boolean): void
   filesChanged(): void
   dispose(): void
 }
@@ -71,12 +73,15 @@ export type ChecksPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' |
 
 /** How long (ms) typing has to pause before the next check is prepared. */
 const PREPARE_AFTER_MS = 1000
+/** The same for a lesson that is still untouched. Learners who run its lab at once need the whole processor for that. */
+const READING_MS = 8000
 
 export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksControl {
   const { lesson } = inputs
   /** The id of the latest check run. Results of older runs are dropped. */
   let current = ''
   let cancelPreparing = (): void => {}
+  let hasScheduled = false
   let checked: Checked | null = null
   const pointsOfNoReturn = createPointsOfNoReturn(ports, ({ id, seed }, search) => {
     const next = new Map(store.getState().pointsOfNoReturn)
@@ -114,6 +119,12 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
     ports.runtime.prepareCheck?.(
       requestFor(ports.newId(), gradedFiles(lesson, own).files, lab, store.getState().results),
     )
+  }
+
+  function prepareAfter(ms: number): void {
+    hasScheduled = true
+    cancelPreparing()
+    cancelPreparing = ports.timers.after(ms, () => void prepare().catch(() => {}))
   }
 
   const store = createStore<ChecksState>()((set, get) => ({
@@ -191,10 +202,12 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
 
   return {
     store,
+    sandboxLoaded(isEdited) {
+      if (!hasScheduled && store.getState().status === 'idle') prepareAfter(isEdited ? PREPARE_AFTER_MS : READING_MS)
+    },
     filesChanged() {
-      cancelPreparing()
       ports.runtime.prepareCheck?.(null)
-      cancelPreparing = ports.timers.after(PREPARE_AFTER_MS, () => void prepare().catch(() => {}))
+      prepareAfter(PREPARE_AFTER_MS)
       const { status, stale } = store.getState()
       if (status === 'blocked') store.setState({ status: 'idle' })
       else if (status !== 'idle' && !stale) store.setState({ stale: true })

@@ -1,7 +1,8 @@
 import { createChecks, type ChecksControl, type ChecksInputs } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
+import { editsOf } from './files.ts'
 import { followRuns, onChange } from './follow-runs.ts'
-import type { RunStore } from './run-state.ts'
+import { isStarting, type RunStore } from './run-state.ts'
 import { pastMoment } from './time-travel.ts'
 import type { StorePorts } from './ports.ts'
 import type { LessonStores, TryOut } from './lesson-stores.ts'
@@ -55,6 +56,14 @@ export function openOwnRun(
       () => {
         run.filesChanged()
         checks.filesChanged()
+      },
+    ),
+    onChange(
+      run.store,
+      // A lab that is waiting for the sandbox comes first.
+      (state) => state.boot?.phase === 'ready' && !isStarting(state),
+      (isLoaded) => {
+        if (isLoaded) checks.sandboxLoaded(Object.keys(editsOf(lesson.start, files())).length > 0)
       },
     ),
     ...followRuns(run.store, checks.store, ui),

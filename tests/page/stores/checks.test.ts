@@ -115,6 +115,8 @@ describe('checking', () => {
 })
 
 describe('[G4] a check is made ready', () => {
+  const LOADS: FakeOptions = { warm: async (onProgress) => onProgress?.({ phase: 'ready', loaded: 1, total: 1 }) }
+
   it('once after a pause in typing, from the files as they stand, and thrown away by the next edit', async () => {
     const { runtime, files, timers, state } = await open()
     files.edit('orders/main.py', 'one')
@@ -136,6 +138,28 @@ describe('[G4] a check is made ready', () => {
     })
     files.edit('orders/main.py', 'three')
     expect(runtime.prepared.at(-1)).toBeNull()
+  })
+
+  it('without an edit, once the sandbox has loaded and the learner has read for a while', async () => {
+    const { runtime, run, timers } = await open(LOADS)
+    const preparedAfter = async (ms: number) => {
+      timers.pass(ms)
+      await settle()
+      return runtime.prepared.filter((one) => one !== null).length
+    }
+    expect(await preparedAfter(60_000)).toBe(0)
+    await run.getState().warm()
+    expect([await preparedAfter(7000), await preparedAfter(1000), await preparedAfter(60_000)]).toEqual([0, 1, 1])
+  })
+
+  it('a second after the sandbox has loaded, for a learner who returns to earlier work', async () => {
+    const { app, runtime, files, timers, dispose } = await open(LOADS)
+    files.edit('orders/main.py', 'earlier work')
+    await dispose()
+    await (await app.openLesson(lesson)).run.getState().warm()
+    timers.pass(1000)
+    await settle()
+    expect(runtime.prepared.at(-1)?.run.files['orders/main.py']).toBe('earlier work')
   })
 
   it('with what failed last time to come first', async () => {

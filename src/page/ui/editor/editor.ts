@@ -21,8 +21,11 @@ export interface EditorHandle {
   modelOf(path: string): monaco.editor.ITextModel | null
   reveal(path: string, line: number): void
   focus(): void
-  /** Calls back once the code has the focus, but never immediately. Returns a function that cancels this. */
-  whenFocused(action: () => void): () => void
+  /**
+   * Calls back when the code has the focus or the pointer moves over it, but never immediately. Returns a function that
+   * cancels this.
+   */
+  whenApproached(action: () => void): () => void
   /** Returns from a library's file to the workspace's. */
   leaveLibrary(): void
   /** Inserts text at an offset of the open file, and leaves the cursor after it. */
@@ -189,13 +192,15 @@ export function mountEditor(
       editor.focus()
     },
     focus: () => editor.focus(),
-    whenFocused(action) {
-      const [focused, timer] = [
+    whenApproached(action) {
+      const [focused, pointed, timer] = [
         editor.onDidFocusEditorText(action),
+        editor.onMouseMove(action),
         editor.hasTextFocus() ? setTimeout(action) : undefined,
       ]
       return () => {
         focused.dispose()
+        pointed.dispose()
         clearTimeout(timer)
       }
     },

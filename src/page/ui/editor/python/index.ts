@@ -8,19 +8,23 @@ import { startRuff } from './ruff.ts'
 import { ERROR, type PublishedDiagnostics } from './protocol.ts'
 import { LIBRARY, registerProviders, type Places } from './providers.ts'
 import { keyOf, openSession, type Session } from './session.ts'
+import { yieldingToCheck } from './when-idle.ts'
 import { isHelpful } from './filter-diagnostics.ts'
 
 /** Adds the help of Pyright and Ruff to the editor. Returns a function that removes it. */
-export function startPython(editor: EditorHandle, stores: LessonStores): () => void {
+export const startPython = (editor: EditorHandle, stores: LessonStores): (() => void) =>
+  yieldingToCheck(stores, (onLoaded) => startBoth(editor, stores, onLoaded))
+
+function startBoth(editor: EditorHandle, stores: LessonStores, onLoaded: () => void): () => void {
   const stopRuff = startRuff(editor, stores.workspace)
-  let stopPyright = startPyright(editor, stores)
+  let stopPyright = startPyright(editor, stores, onLoaded)
   let key = keyOf(stores.run.getState().lab)
   const unsubscribe = stores.run.subscribe(({ lab }, before) => {
     // If compose.yaml has a mistake, keep using the last valid lab.
     if (lab === before.lab || lab === null || keyOf(lab) === key) return
     key = keyOf(lab)
     stopPyright()
-    stopPyright = startPyright(editor, stores)
+    stopPyright = startPyright(editor, stores, onLoaded)
   })
   return () => {
     unsubscribe()
@@ -29,13 +33,15 @@ export function startPython(editor: EditorHandle, stores: LessonStores): () => v
   }
 }
 
-function startPyright(editor: EditorHandle, stores: LessonStores): () => void {
-  let isOver = false
+/** `onChecked` is called whenever Pyright has checked a file. Until the first time, it is still reading libraries. */
+function startPyright(editor: EditorHandle, stores: LessonStores, onChecked: () => void): () => void {
+  const closing = new AbortController()
   let stop = () => {}
   const errors = new Map<string, Marker[]>()
   const published = ({ uri, diagnostics }: PublishedDiagnostics) => {
     const path = pathAt(uri)
-    if (isOver || path === null) return
+    if (closing.signal.aborted || path === null) return
+    onChecked()
     const found = diagnostics.filter(isHelpful)
     editor.mark('pyright', path, found.map(markerOf))
     errors.set(
@@ -47,25 +53,26 @@ function startPyright(editor: EditorHandle, stores: LessonStores): () => void {
     diagnosed.setState({ help: 'ready', errors: [...errors.values()].flat() })
   }
   diagnosed.setState({ help: 'loading' })
-  openSession(stores, stores.run.getState().lab, published).then(
+  openSession(stores, stores.run.getState().lab, published, closing.signal).then(
     (session) => {
       const providers = registerProviders(session.connection, placesOf(editor, session))
       stop = () => {
         for (const one of providers) one.dispose()
         session.close()
       }
-      if (isOver) stop()
+      if (closing.signal.aborted) stop()
       else diagnosed.setState({ help: 'ready' })
     },
     (error: unknown) => {
+      if (closing.signal.aborted) return
       // The editor also works without this help.
       console.error('The editor could not load its help for Python:', error)
-      if (!isOver) diagnosed.setState({ help: 'failed' })
+      diagnosed.setState({ help: 'failed' })
     },
   )
   return () => {
-    isOver = true
     stop()
+    closing.abort()
     editor.unmark('pyright')
     diagnosed.setState({ help: 'off', errors: [] })
   }

@@ -18,13 +18,15 @@ export interface Session {
   close(): void
 }
 
-/** Starts Pyright with the workspace's files, and keeps them up to date. */
+/** Starts Pyright with the workspace's files, and keeps them up to date. `signal` ends it, even while it loads. */
 export async function openSession(
   { workspace }: LessonStores,
   lab: Lab | null,
   published: (found: PublishedDiagnostics) => void,
+  signal: AbortSignal,
 ): Promise<Session> {
   const worker = new Worker(new URL('./server.worker.ts', import.meta.url), { type: 'module', name: 'pyright' })
+  signal.addEventListener('abort', () => worker.terminate())
   const post = (message: ToServer, ...ports: MessagePort[]) => worker.postMessage(message, ports)
   const { port1, port2 } = new MessageChannel()
   const started = new Promise<void>((resolve, reject) => {
@@ -62,7 +64,6 @@ export async function openSession(
     close() {
       unfollow()
       connection.close()
-      worker.terminate()
     },
   }
 }

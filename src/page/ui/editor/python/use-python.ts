@@ -12,8 +12,8 @@ import { whenQuiet } from './when-idle.ts'
 const READING_MS = 15_000
 
 /**
- * Provides completion, documentation, errors and formatting for the learner's Python once the code has first had the
- * focus. Phones and read-only files do without.
+ * Provides completion, documentation, errors and formatting for the learner's Python once the learner turns to the
+ * code. Phones and read-only files do without.
  */
 export function usePython(editor: EditorHandle | null): void {
   const stores = useLessonStores()
@@ -38,8 +38,9 @@ export function usePython(editor: EditorHandle | null): void {
           ),
       )
     }
-    const timer = setTimeout(load, READING_MS)
-    const forget = editor.whenFocused(load)
+    // A sitting is mostly spent on dashboards and mails, beside a lab that needs the memory.
+    const timer = stores.sitting === undefined ? setTimeout(load, READING_MS) : undefined
+    const forget = editor.whenApproached(load)
     return () => {
       isOver = true
       clearTimeout(timer)

@@ -34,3 +34,24 @@ export function whenQuiet({ run, checks }: LessonStores, work: () => void): () =
     cancel()
   }
 }
+
+/**
+ * Starts work that takes seconds to load. If a check begins before `onLoaded` is called, the work is stopped and
+ * started again afterwards. That happens only once, so that frequent checks cannot keep it away. `start` and this
+ * function both return a function that stops the work.
+ */
+export function yieldingToCheck(stores: LessonStores, start: (onLoaded: () => void) => () => void): () => void {
+  const unsubscribe = stores.checks.subscribe(({ status }) => {
+    if (status !== 'running') return
+    unsubscribe()
+    stop()
+    stop = whenQuiet(stores, () => {
+      stop = start(() => {})
+    })
+  })
+  let stop = start(unsubscribe)
+  return () => {
+    unsubscribe()
+    stop()
+  }
+}
