@@ -87,6 +87,11 @@ export interface Run {
    * runtime cannot do this.
    */
   goTo?(place: Place): void
+  /**
+   * While nobody attends to a paced run, its events and its clock are reported once a second. The run itself does not
+   * change. Missing if the runtime cannot do this.
+   */
+  setUnattended?(isUnattended: boolean): void
   /** Ends the run and closes the log with run.end. Resolves with the run's summary. */
   stop(): Promise<RunSummary>
 }
@@ -213,6 +218,7 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('pace'), runId: z.string(), pace: paceSchema }),
   z.object({ type: z.literal('step'), runId: z.string(), toEvent: z.optional(z.boolean()) }),
   z.object({ type: z.literal('stopAt'), runId: z.string(), stop: z.nullable(stopSchema) }),
+  z.object({ type: z.literal('unattended'), runId: z.string(), isUnattended: z.boolean() }),
   z.object({ type: z.literal('goto'), runId: z.string(), place: placeSchema }),
   z.object({ type: z.literal('stop'), runId: z.string() }),
   z.object({

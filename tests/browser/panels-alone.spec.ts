@@ -245,6 +245,31 @@ test('a request is sent and its answer shown, with the call that it caused', asy
   await expect(page.getByRole('alert')).toContainText('is no address')
 })
 
+for (const [panel, map] of [
+  ['cost', 'functions'],
+  ['models', 'models'],
+  ['metrics', 'metrics'],
+]) {
+  test(`[U24] the ${panel} panel of a paused lab comes to rest`, async ({ page }) => {
+    await page.clock.install()
+    // React reports each render to this hook of its developer tools.
+    await page.addInitScript(() => {
+      const hook = { renders: 0, supportsFiber: true, inject: () => 1, onCommitFiberRoot: () => hook.renders++ }
+      Object.assign(window, { __REACT_DEVTOOLS_GLOBAL_HOOK__: hook })
+    })
+    const renders = () => page.evaluate<number>('__REACT_DEVTOOLS_GLOBAL_HOOK__.renders')
+    await page.goto(`${base}?panel=${panel}&map=${map}&pace=paused`, { waitUntil: 'networkidle' })
+    await expect(page.getByRole('tab', { selected: true })).toContainText(panel!, { ignoreCase: true })
+    const rendersInTwoSeconds = async () => {
+      const before = await renders()
+      await page.clock.runFor(2000)
+      return (await renders()) - before
+    }
+    expect(await renders()).toBeGreaterThan(0)
+    await expect.poll(rendersInTwoSeconds).toBe(0)
+  })
+}
+
 test('the dot of a request moves along its link, and that of the response moves back', async ({ page }) => {
   // Holds every animation at its beginning, so that no dot is gone before the test has seen it.
   await page.addInitScript(() => {

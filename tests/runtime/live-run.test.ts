@@ -247,3 +247,23 @@ it.each([
   run.stop()
   await ended
 })
+
+it('[U24] an unattended run reports once a second, and at once when somebody is back', async () => {
+  const { state, run, ended, next } = live()
+  const pass = async (ms: number, isUnattended: boolean) => {
+    const slept = state.slept.length
+    state.wall += ms
+    run.setUnattended(isUnattended)
+    while (state.slept.length === slept) await next()
+  }
+  while (state.slept.length === 0) await next()
+  state.messages.length = 0
+  const reported = () => state.messages.flatMap((message) => (message.type === 'clock' ? message.clock.now / 1e6 : []))
+  for (let i = 0; i < 35; i++) await pass(100, true)
+  expect(reported()).toEqual([1000, 2000, 3000])
+  expect(state.slept.at(-1)).toBe(500)
+  await pass(0, false)
+  expect(reported().at(-1)).toBe(3500)
+  run.stop()
+  await ended
+})

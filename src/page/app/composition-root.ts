@@ -12,7 +12,7 @@ import { openDatabase } from '../stores/persist/database.ts'
 import { journalOf, localFolderJournal, localSettings, sittingsOf } from '../stores/persist/local.ts'
 import { attempt, readJson } from '../stores/persist/storage.ts'
 import { openTabChannel } from '../stores/persist/tabs.ts'
-import { createStores, type AppStores, type Place, type StorePorts } from '../stores/index.ts'
+import { createStores, pageTimers, type AppStores, type Place, type StorePorts } from '../stores/index.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
@@ -121,12 +121,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     versions,
     tabs: openTabChannel(owner),
     platform: platform?.store,
-    timers: {
-      after(ms, action) {
-        const timer = setTimeout(action, ms)
-        return () => clearTimeout(timer)
-      },
-    },
+    timers: pageTimers,
     now: () => Date.now(),
     newId,
   }

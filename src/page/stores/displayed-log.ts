@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { LabEvent, Ns } from './contract.ts'
+import type { Timers } from './ports.ts'
 import { isSkipping, type RunState } from './run-state.ts'
 import { parting } from './time-travel.ts'
 
@@ -13,7 +14,7 @@ export interface DisplayedLog {
 }
 
 /** The page's animation frames, and its clock (ms of wall time). */
-export interface Frames {
+export interface Frames extends Timers {
   next(action: () => void): () => void
   /** Calls back once the browser has drawn the result of an action. */
   soon(action: () => void): void
@@ -26,6 +27,11 @@ const REST = 2
  * While a sitting skips ahead, the lab needs the processor more than the panels do. They are drawn after so many ms.
  */
 const WHILE_SKIPPING = 3000
+/**
+ * An unattended page is drawn at most once in so many ms. That is just under the second between two reports of an
+ * unattended run, so that none of them has to wait.
+ */
+const WHILE_UNATTENDED = 900
 /**
  * The most that one frame passes on, in characters of output: some thousands of lines, which the panels process in a
  * few ms. A long log comes in many pieces (SPEC L2), so it is spread over several frames and delays none.
@@ -61,6 +67,7 @@ export function createDisplayedLog(
   let restUntil = 0
   let drawnAt = -Infinity
   let cancel: (() => void) | null = null
+  let cancelWait: (() => void) | null = null
 
   const beat = () => {
     cancel = null
@@ -72,17 +79,23 @@ export function createDisplayedLog(
       const ended = frames.now()
       restUntil = ended + REST * (ended - began)
     })
-    changed()
+    if (taken.length < source.length && !isSkipping(run.getState())) schedule()
   }
   const schedule = () => {
     cancel ??= frames.next(beat)
   }
   const changed = () => {
-    const { events, clock } = run.getState()
+    const { events, clock, isUnattended } = run.getState()
     if (events !== source && events.length > 0) store.setState(take(run.getState()))
     // No frame is needed to end this wait: a lab that skips ahead keeps sending news.
     if (isSkipping(run.getState()) && frames.now() < drawnAt + WHILE_SKIPPING) return
-    if (events !== source || events.length > taken.length || clock.now !== store.getState().now) schedule()
+    if (events === source && events.length === taken.length && clock.now === store.getState().now) return
+    const wait = isUnattended ? drawnAt + WHILE_UNATTENDED - frames.now() : 0
+    if (wait <= 0) return schedule()
+    cancelWait ??= frames.after(wait, () => {
+      cancelWait = null
+      changed()
+    })
   }
   return {
     store,
@@ -92,7 +105,8 @@ export function createDisplayedLog(
       return () => {
         unsubscribe()
         cancel?.()
-        cancel = null
+        cancelWait?.()
+        cancel = cancelWait = null
       }
     },
   }

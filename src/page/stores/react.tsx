@@ -1,4 +1,4 @@
-import { createContext, useContext, useEffect, useMemo, type ReactNode } from 'react'
+import { createContext, useContext, useEffect, useMemo, useSyncExternalStore, type ReactNode } from 'react'
 import { useStore } from 'zustand/react'
 import type { StoreApi } from 'zustand/vanilla'
 import { countChecks } from './check-summary.ts'
@@ -6,6 +6,7 @@ import type { ChecksState } from './checks.ts'
 import { logKey } from './checks.ts'
 import type { LabEvent, Lesson, Ns } from './contract.ts'
 import { checksIn, textsOf } from './contract.ts'
+import type { Timers } from './ports.ts'
 import type { ProgressState } from './progress.ts'
 import { createDisplayedLog, type DisplayedLog, type Frames } from './displayed-log.ts'
 import { isStarting, type RunState } from './run-state.ts'
@@ -19,7 +20,18 @@ const AppContext = createContext<AppStores | null>(null)
 const LessonContext = createContext<LessonStores | null>(null)
 const DisplayedLogContext = createContext<StoreApi<DisplayedLog> | null>(null)
 
+/** False in a part of the page that is folded away. Its components do not follow the run until it is shown again. */
+export const IsShown = createContext(true)
+
+export const pageTimers: Timers = {
+  after(ms, action) {
+    const timer = setTimeout(action, ms)
+    return () => clearTimeout(timer)
+  },
+}
+
 const pageFrames: Frames = {
+  ...pageTimers,
   next(action) {
     const frame = requestAnimationFrame(action)
     return () => cancelAnimationFrame(frame)
@@ -87,8 +99,11 @@ const NONE: readonly LabEvent[] = []
 export function useDisplayedLog<T>(select: (log: DisplayedLog) => T): T {
   const store = useContext(DisplayedLogContext)
   if (store === null) throw new Error('Lesson hooks need a <LessonStoresProvider> above them')
-  return use(store, select)
+  const read = () => select(store.getState())
+  return useSyncExternalStore(useContext(IsShown) ? store.subscribe : ignoreChanges, read, read)
 }
+
+const ignoreChanges = () => () => {}
 
 /**
  * True if Run was pressed but the panels have no event of the lab yet. All parts of the page use this, so that they
@@ -107,12 +122,24 @@ export function useViewedLog(): ViewedLog {
   const events = useDisplayedLog((log) => log.events)
   const version = useDisplayedLog((log) => log.version)
   const now = useDisplayedLog((log) => log.now)
+  const other = useOtherLog()
+  if (other === null) return { source, events, version, end: now }
+  const end = source.kind === 'left' ? source.run.now : (other.at(-1)?.t ?? 0)
+  return { source, events: other, version: other.length, end }
+}
+
+/** Answers a question about the log in view. The component renders again only when the answer changes. */
+export function useViewedLogHas(test: (events: readonly LabEvent[]) => boolean): boolean {
+  const other = useOtherLog()
+  return useDisplayedLog((log) => test(other ?? log.events))
+}
+
+/** The log in view; null if it is the run's. */
+function useOtherLog(): readonly LabEvent[] | null {
+  const source = useUi((ui) => ui.source)
   const logs = useChecks((checks) => checks.logs)
-  if (source.kind === 'run') return { source, events, version, end: now }
-  if (source.kind === 'left')
-    return { source, events: source.run.events, version: source.run.events.length, end: source.run.now }
-  const log = logs.get(logKey(source.id, source.seed)) ?? NONE
-  return { source, events: log, version: log.length, end: log.at(-1)?.t ?? 0 }
+  if (source.kind === 'run') return null
+  return source.kind === 'left' ? source.run.events : (logs.get(logKey(source.id, source.seed)) ?? NONE)
 }
 
 /** Virtual time at the end of the log that is viewed, for handlers that need it once. */

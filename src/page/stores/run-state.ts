@@ -71,6 +71,8 @@ export interface RunState {
   events: readonly LabEvent[]
   /** An experiment controls the clock with the pace `until`. Reaching that time does not pause the run. */
   driven: boolean
+  /** The page is hidden, or nobody has touched it for a while. The lab runs as before, but is drawn less often. */
+  isUnattended: boolean
   /** Grows with every batch of events. */
   version: number
   summary: RunSummary | null
@@ -102,6 +104,7 @@ export interface RunState {
   /** Runs one kernel step while paused; with `toEvent`, as many as lead to the next event. */
   step(toEvent?: boolean): void
   stopAt(stop: RunState['stopsAt']): void
+  setUnattended(isUnattended: boolean): void
   /** Sets the seed for the next run. */
   setSeed(seed: number): void
 }

@@ -198,6 +198,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
         if (until !== undefined) set({ pace: { mode: 'until', t: until } })
         set({ status: get().pace.mode === 'paused' ? 'paused' : 'running' })
         run.stopAt?.(get().stopsAt?.at ?? null)
+        if (get().isUnattended) run.setUnattended?.(true)
         run.pace(get().pace)
         await reloadEdited()
       } catch (error) {
@@ -248,6 +249,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
       clock: STOPPED_CLOCK,
       events: [],
       driven: false,
+      isUnattended: false,
       version: 0,
       summary: null,
 
@@ -332,6 +334,11 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
       stopAt(stopsAt) {
         set({ stopsAt })
         run?.stopAt?.(stopsAt?.at ?? null)
+      },
+
+      setUnattended(isUnattended) {
+        set({ isUnattended })
+        run?.setUnattended?.(isUnattended)
       },
 
       setSeed: (seed) => set({ seed }),

@@ -66,6 +66,8 @@ interface RemoteOptions {
   judges?: number
   /** Runs can return to earlier moments. The engine keeps up to 400 MB of checkpoints for this. */
   returns?: boolean
+  /** Unattended runs report less often. Not for a host, which has other listeners and may be of an older version. */
+  rests?: boolean
   /** Called with a snapshot that the engine made for itself, to be stored for the next start. */
   onSnapshot?: (bytes: Uint8Array) => void
 }
@@ -240,6 +242,9 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
             goTo: (place: Place) => at.channel.post({ type: 'goto', runId, place }),
             stopAt: (stop: Stop | null) => at.channel.post({ type: 'stopAt', runId, stop }),
           }
+        : {}),
+      ...(options.rests
+        ? { setUnattended: (isUnattended: boolean) => at.channel.post({ type: 'unattended', runId, isUnattended }) }
         : {}),
       stop: () => {
         at.channel.post({ type: 'stop', runId })

@@ -125,6 +125,9 @@ export class Engine {
       case 'stopAt':
         this.#live(message.runId)?.stopAt(message.stop)
         break
+      case 'unattended':
+        this.#live(message.runId)?.setUnattended(message.isUnattended)
+        break
       case 'goto':
         this.#live(message.runId)?.goTo(message.place)
         break

@@ -16,6 +16,8 @@ const FRAME = 33
  * collected for this many ms.
  */
 const SITTING_FRAME = 250
+/** The same for any paced run while nobody attends to the page. */
+const UNATTENDED_FRAME = 1000
 /**
  * A lab that is at most this many ms behind the wall clock catches up. Beyond that, time continues from where it is.
  */
@@ -69,6 +71,7 @@ export class LiveRun {
   #clockSent = ''
   #clockSentAt = -Infinity
   readonly #collects: boolean
+  #isUnattended = false
   /** A command is among the events that the listener has not received. */
   #isUrgent = false
   #awaitedUntil = 0
@@ -139,6 +142,11 @@ export class LiveRun {
 
   stopAt(stop: Stop | null): void {
     this.#stop = stop
+  }
+
+  setUnattended(isUnattended: boolean): void {
+    this.#isUnattended = isUnattended
+    this.#wake()
   }
 
   stop(): void {
@@ -261,10 +269,15 @@ export class LiveRun {
    * For how many more ms the listener hears nothing. A command is told at once, because the page stores it only then.
    */
   #quietMs(): number {
-    const runs = this.#pace.mode === 'paced' || this.#pace.mode === 'until'
-    return this.#collects && runs && !this.#isUrgent
-      ? Math.max(0, this.#clockSentAt + SITTING_FRAME - this.#realNow())
-      : 0
+    const batch = this.#isUrgent ? 0 : this.#batchMs()
+    return batch === 0 ? 0 : Math.max(0, this.#clockSentAt + batch - this.#realNow())
+  }
+
+  /** For how many ms events are collected before they are sent; 0 if they are sent as they happen. */
+  #batchMs(): number {
+    const { mode } = this.#pace
+    if (this.#isUnattended && mode === 'paced') return UNATTENDED_FRAME
+    return this.#collects && (mode === 'paced' || mode === 'until') ? SITTING_FRAME : 0
   }
 
   /** Waits until there is something to do: the next event at this pace, a frame, or a command. */
@@ -286,7 +299,7 @@ export class LiveRun {
     const next = this.#world.nextTime()
     if (pace.mode === 'max') return next === null ? Infinity : 0
     const due = next === null ? Infinity : (next - this.#followed(pace.speed)) / 1e6 / pace.speed
-    return Math.min(Math.max(due, 0), this.#host.frame ?? (this.#collects ? SITTING_FRAME : FRAME))
+    return Math.min(Math.max(due, 0), this.#host.frame ?? (this.#batchMs() || FRAME))
   }
 
   #anchorHere(): void {

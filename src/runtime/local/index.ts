@@ -82,6 +82,7 @@ export function createLocalRuntime(base: string): SandboxRuntime {
   return createRemoteRuntime(open, {
     spare: true,
     returns: true,
+    rests: true,
     judges: judgeCount(navigator),
     onSnapshot: (bytes) => {
       void downloading?.manifest.then((manifest) => keepSnapshot(manifest, bytes))

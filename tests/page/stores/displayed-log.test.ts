@@ -8,7 +8,13 @@ import type { RunState } from '../../../src/page/stores/run-state.ts'
 function page(cost: number) {
   let wall = 0
   let next: (() => void) | null = null
+  const timers = new Set<{ at: number; action(): void }>()
   const frames: Frames & { frame(): void } = {
+    after(ms, action) {
+      const timer = { at: wall + ms, action }
+      timers.add(timer)
+      return () => timers.delete(timer)
+    },
     now: () => wall,
     soon: (action) => {
       wall += cost
@@ -22,6 +28,7 @@ function page(cost: number) {
     },
     frame() {
       wall += 16
+      for (const timer of timers) if (timer.at <= wall && timers.delete(timer)) timer.action()
       const action = next
       next = null
       action?.()
@@ -121,4 +128,22 @@ it('[Z4] draws a sitting that skips ahead every three seconds, and at once when 
   run.setState({ pace: { mode: 'paced', speed: 1 } })
   frames.frame()
   expect(pulse.store.getState().version).toBe(500)
+})
+
+it('[U24] draws an unattended page about once a second, loses nothing, and catches up with the first input', () => {
+  const { run, frames, pulse, batch, beats } = watched(0)
+  run.setState({ isUnattended: true })
+  for (let i = 0; i < 300; i++) {
+    batch()
+    frames.frame()
+  }
+  expect(beats()).toBe(6)
+  for (let i = 0; i < 60; i++) frames.frame()
+  expect([beats(), pulse.store.getState().version]).toEqual([7, 300])
+  batch()
+  frames.frame()
+  expect(beats()).toBe(7)
+  run.setState({ isUnattended: false })
+  frames.frame()
+  expect(pulse.store.getState().version).toBe(301)
 })

@@ -170,7 +170,12 @@ describe('[U16] a run that was left', () => {
 
   it('keeps in the panels what both have, in the same frame', async () => {
     const { state, run, store } = await open()
-    const displayed = createDisplayedLog(store, { next: () => () => {}, soon: () => {}, now: () => 0 })
+    const displayed = createDisplayedLog(store, {
+      next: () => () => {},
+      after: () => () => {},
+      soon: () => {},
+      now: () => 0,
+    })
     displayed.connect()
     expect(displayed.store.getState().events).toHaveLength(5)
     state().send(cut)

@@ -1,5 +1,6 @@
 import { ChevronsLeftRight } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { IsShown } from '../../stores/index.ts'
 import styles from './FoldablePane.module.css'
 
 /** A pane that can be folded to a narrow rail with its name. Its content keeps its state. */
@@ -23,7 +24,7 @@ export function FoldablePane({
         </button>
       )}
       <div className={styles.content} hidden={isFolded}>
-        {children}
+        <IsShown value={!isFolded}>{children}</IsShown>
       </div>
     </>
   )

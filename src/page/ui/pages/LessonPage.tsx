@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
-import { useLesson, useLessonStores } from '../../stores/index.ts'
+import { pageTimers, useLesson, useLessonStores } from '../../stores/index.ts'
+import { watchAttention } from '../attention.ts'
 import { LessonCommands } from '../commands/LessonCommands.tsx'
 import { useHeadingOfAddress } from '../course/use-heading-of-address.ts'
 import { Toasts } from '../design/index.ts'
@@ -19,6 +20,7 @@ export default function LessonPage() {
   useTitle(title)
   useHeadingOfAddress(`/lesson/${id}`)
   useWarmSandbox()
+  useAttention()
   useKeepOnLeave()
   return (
     <LessonCommands>
@@ -37,6 +39,11 @@ export default function LessonPage() {
 function useWarmSandbox(): void {
   const { run } = useLessonStores()
   useEffect(() => whenIdle(() => void run.getState().warm(), 2000), [run])
+}
+
+function useAttention(): void {
+  const { run } = useLessonStores()
+  useEffect(() => watchAttention(document, pageTimers, run.getState().setUnattended), [run])
 }
 
 /** Saves unsaved edits when the tab is hidden, because it may never become visible again. */

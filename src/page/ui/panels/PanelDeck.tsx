@@ -8,7 +8,7 @@ import {
   useLessonStores,
   useRun,
   useUi,
-  useViewedLog,
+  useViewedLogHas,
   type PanelId,
 } from '../../stores/index.ts'
 import { bus, faults, functions, hasDatabase, modelRuns } from '../../../views/reducers/index.ts'
@@ -19,7 +19,7 @@ import { whenIdle } from '../idle.ts'
 import { useIsTouch } from '../use-media-query.ts'
 import { HttpPanel } from './http/HttpPanel.tsx'
 import { InTurn } from './shared-state/InTurn.tsx'
-import { useMoment, useView, useWholeView } from './shared-state/moment.ts'
+import { useMoment, useView, useWholeView, wholeView } from './shared-state/moment.ts'
 import { Guarded } from './parts/Guarded.tsx'
 import { later } from './parts/lazy-panel.tsx'
 import { Count, countUpTo } from './parts/TabCount.tsx'
@@ -160,25 +160,25 @@ function FaultCount() {
 /** Whether to show the tab: there is a broker in the lab or in the log in view. */
 function useHasBus(): boolean {
   const inLab = useRun((run) => run.lab?.services.some(isBroker) ?? false)
-  return useWholeView(bus, useViewedLog()).brokers.size > 0 || inLab
+  return useViewedLogHas((events) => wholeView(bus, events).brokers.size > 0) || inLab
 }
 
 /** The same for databases. */
 function useHasDatabase(): boolean {
   const inLab = useRun((run) => run.lab?.services.some((service) => serverOf(service) === 'postgres') ?? false)
-  return useWholeView(hasDatabase, useViewedLog()).found || inLab
+  return useViewedLogHas((events) => wholeView(hasDatabase, events).found) || inLab
 }
 
 /** The same for serverless functions, which are what costs. */
 function useHasFunctions(): boolean {
   const inLab = useRun((run) => run.lab?.services.some((service) => service.function) ?? false)
-  return useWholeView(functions, useViewedLog()).all.size > 0 || inLab
+  return useViewedLogHas((events) => wholeView(functions, events).all.size > 0) || inLab
 }
 
 /** The same for models: their cards, or their runs. */
 function useHasModels(): boolean {
   const inLab = useRun((run) => (run.lab?.models?.length ?? 0) > 0)
-  return useWholeView(modelRuns, useViewedLog()).runs.length > 0 || inLab
+  return useViewedLogHas((events) => wholeView(modelRuns, events).runs.length > 0) || inLab
 }
 
 function BusCount() {

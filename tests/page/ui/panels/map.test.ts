@@ -7,7 +7,15 @@ import { CLIENT, linkText, picture, runsModels } from '../../../../src/page/ui/p
 import { wordsOf } from '../../../../src/page/ui/panels/shared-state/process-states.ts'
 import { cornersOf, pointAt, smooth } from '../../../../src/page/ui/panels/map/curves.ts'
 import { steadyPlaces } from '../../../../src/page/ui/panels/map/stable-layout.ts'
-import { LAG_MS, MAX_DOTS, MIN_MS, noPlayout, play, settle } from '../../../../src/page/ui/panels/map/dot-timing.ts'
+import {
+  LAG_MS,
+  MAX_DOTS,
+  MIN_MS,
+  noPlayout,
+  play,
+  settle,
+  steppingDots,
+} from '../../../../src/page/ui/panels/map/dot-timing.ts'
 import { script } from '../../../views/reducers/events.ts'
 import { lab } from './harness/lesson.ts'
 
@@ -414,6 +422,17 @@ describe('playout', () => {
     arrived,
     failed: false,
     label: '',
+  })
+
+  it('[U24] sums up the legs of a link as one dot each way, shows any failure, and moves on with each step', () => {
+    const legs = [leg(1, 'request'), { ...leg(1, 'response'), failed: true }, leg(2, 'request'), leg(2, 'response')]
+    const at = (step: number) =>
+      steppingDots(
+        legs.map((one) => ({ link: 'a', leg: one })),
+        step,
+      ).map(({ way, failed, share }) => `${way} ${failed ? 'failed' : 'fine'} ${share.toFixed(1)}`)
+    expect(at(0)).toEqual(['request fine 0.2', 'response failed 0.8'])
+    expect(at(1)).toEqual(['request fine 0.4', 'response failed 0.6'])
   })
 
   it('makes microseconds visible, in the order of cause and effect', () => {

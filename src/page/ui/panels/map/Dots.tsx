@@ -1,19 +1,20 @@
-import { useEffect, useRef } from 'react'
+import { useContext, useEffect, useRef } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
-import { isSkipping, useLessonStores } from '../../../stores/index.ts'
+import { IsShown, isSkipping, useLessonStores } from '../../../stores/index.ts'
 import { linkId, type ExchangesView, type TopologyView } from '../../../../views/reducers/index.ts'
-import { noPlayout, play, settle, type Dot, type Playout } from './dot-timing.ts'
+import {
+  noPlayout,
+  play,
+  settle,
+  steppingDots,
+  type Dot,
+  type LinkLeg,
+  type Playout,
+  type StillDot,
+} from './dot-timing.ts'
 import { cornersOf, pointAt, type Route } from './curves.ts'
 import styles from './ServiceMap.module.css'
-
-/** A dot that does not move: the position of a message at an earlier moment. */
-interface StillDot {
-  link: string
-  share: number
-  way: 'request' | 'response'
-  failed: boolean
-}
 
 interface DotsProps {
   events: readonly LabEvent[]
@@ -32,20 +33,28 @@ interface Moving {
   playout: Playout
 }
 
-const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
+let motionQuery: MediaQueryList | undefined
+const reducedMotion = () => (motionQuery ??= matchMedia('(prefers-reduced-motion: reduce)')).matches
 
 /**
  * Requests and responses on their way. The browser animates them, so the page's own thread rests while they move. With
- * reduced motion, the number in flight beside the link replaces them.
+ * reduced motion, the number in flight beside the link replaces them. An animation makes the browser draw sixty frames
+ * a second, so on an unattended page the dots take a step with each update instead.
  */
 export function Dots({ events, state, exchanges, routes, live, still }: DotsProps) {
   const layer = useRef<HTMLDivElement>(null)
   const { run } = useLessonStores()
   const moving = useRef<Moving>({ log: null, routes, seen: new Map(), playout: noPlayout() })
+  /** The number of steps that the dots have taken since the page became unattended. */
+  const steps = useRef(0)
+  const isShown = useContext(IsShown)
+  const wasShown = useRef(isShown)
 
   useEffect(() => {
+    const hasMissed = !isShown || !wasShown.current
+    wasShown.current = isShown
     // A sitting that skips ahead would fill every link with dots, for minutes.
-    if (moving.current.log !== events || !live || isSkipping(run.getState())) {
+    if (moving.current.log !== events || !live || hasMissed || isSkipping(run.getState())) {
       moving.current = {
         log: events,
         routes,
@@ -55,8 +64,15 @@ export function Dots({ events, state, exchanges, routes, live, still }: DotsProp
       return layer.current!.replaceChildren()
     }
     if (reducedMotion()) return
+    const legs = newLegs(moving.current, state)
+    if (run.getState().isUnattended) {
+      const dots = steppingDots(legs, steps.current++)
+      return layer.current!.replaceChildren(...dots.flatMap((dot) => standing(dot, routes.get(dot.link))))
+    }
+    if (steps.current > 0) layer.current!.replaceChildren()
+    steps.current = 0
     const wall = performance.now()
-    const fresh = newDots(moving.current, state, exchanges, wall, speedOf(run.getState().pace))
+    const fresh = newDots(moving.current.playout, legs, exchanges, wall, speedOf(run.getState().pace))
     // If the boxes have moved, all dots go on along the new routes.
     const hasMoved = moving.current.routes !== routes
     if (hasMoved) layer.current!.replaceChildren()
@@ -78,25 +94,30 @@ export function Dots({ events, state, exchanges, routes, live, still }: DotsProp
   )
 }
 
-function newDots(
-  { seen, playout }: Moving,
-  state: TopologyView,
-  exchanges: ExchangesView,
-  wall: number,
-  speed: number,
-): Dot[] {
+function newLegs({ seen }: Moving, state: TopologyView): LinkLeg[] {
   const fresh = [...state.links.values()].flatMap((link) => {
     const legs = link.legs.slice(seen.get(link.id) ?? 0)
     seen.set(link.id, link.legs.length)
     return legs.map((leg) => ({ link: link.id, leg }))
   })
-  fresh.sort((a, b) => a.leg.arrived - b.leg.arrived)
+  return fresh.sort((a, b) => a.leg.arrived - b.leg.arrived)
+}
+
+function newDots(playout: Playout, legs: LinkLeg[], exchanges: ExchangesView, wall: number, speed: number): Dot[] {
   settle(playout, wall)
-  return fresh.flatMap(
+  return legs.flatMap(
     ({ link, leg }) =>
       play(playout, link, leg, exchanges.byId.get(leg.exchange) ?? { id: leg.exchange, parent: null }, wall, speed) ??
       [],
   )
+}
+
+function standing(dot: StillDot, route: Route | undefined): HTMLElement[] {
+  if (!route) return []
+  const element = document.createElement('i')
+  element.dataset['kind'] = kindOf(dot)
+  element.style.transform = placedAt(pointAt(route, dot.share))
+  return [element]
 }
 
 function animate(layer: HTMLElement, dot: Dot, route: Route | undefined, wall: number): void {

@@ -20,6 +20,16 @@ export interface Dot {
   end: number
 }
 
+/** A dot that does not move. `share`: how far along its link it is, from 0 at the caller to 1. */
+export interface StillDot extends Pick<Dot, 'link' | 'way' | 'failed'> {
+  share: number
+}
+
+export interface LinkLeg {
+  link: string
+  leg: Leg
+}
+
 export interface Playout {
   dots: Dot[]
   /** When the dot of an exchange's request arrives, and that of the last call made for it; by exchange. */
@@ -56,6 +66,24 @@ export function play(
   const dot = { link, way: leg.way, failed: leg.failed, start, end }
   playout.dots.push(dot)
   return dot
+}
+
+/** Where a stepping dot stands, in turn. */
+const STEPS = [0.2, 0.4, 0.6, 0.8]
+
+/**
+ * Sums up legs as one dot for each link and direction. A failure takes the place of any success. With each `step`,
+ * requests stand closer to the callee, and responses closer to the caller.
+ */
+export function steppingDots(legs: readonly LinkLeg[], step: number): StillDot[] {
+  const along = STEPS[step % STEPS.length]!
+  const dots = new Map<string, StillDot>()
+  for (const { link, leg } of legs) {
+    const { way, failed } = leg
+    const key = `${way} ${link}`
+    if (failed || !dots.has(key)) dots.set(key, { link, way, failed, share: way === 'request' ? along : 1 - along })
+  }
+  return [...dots.values()]
 }
 
 /** Forgets dots that have arrived. */

@@ -1,17 +1,23 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 
-/** Follows a value that may change in every frame, but changes only once in `ms`. */
+/**
+ * Follows a value that may change in every frame, but changes only once in `ms`. A change after a longer pause is shown
+ * at once, so that it needs no frame of its own. `value` must stay the same object until it changes.
+ */
 export function useAtPace<T extends object>(value: T, ms: number): T {
   const [shown, setShown] = useState(value)
   const latest = useRef(value)
   const timer = useRef(0)
-  useEffect(() => {
+  useLayoutEffect(() => {
     latest.current = value
-    if (timer.current !== 0 || value === shown) return
-    timer.current = window.setTimeout(() => {
-      timer.current = 0
-      setShown(latest.current)
-    }, ms)
+    const show = (next: T): void => {
+      setShown(next)
+      timer.current = window.setTimeout(() => {
+        timer.current = 0
+        if (latest.current !== next) show(latest.current)
+      }, ms)
+    }
+    if (timer.current === 0 && value !== shown) show(value)
   }, [value, shown, ms])
   useEffect(
     () => () => {

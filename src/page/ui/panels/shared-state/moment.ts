@@ -21,12 +21,17 @@ export interface Moment {
   live: boolean
 }
 
+/** Returns the same object until the moment or its log changes. */
 export function useMoment(): Moment {
   const { source, events, version, end } = useViewedLog()
   const { cursor, selectedSeq } = usePlace()
   const count = countFor(events, cursor, selectedSeq)
   const past = cursor !== null && (cursor < end || count < events.length)
-  return { source, events, version, now: past ? cursor : end, end, count, past, live: !past && source.kind === 'run' }
+  const now = past ? cursor : end
+  return useMemo(
+    () => ({ source, events, version, now, end, count, past, live: !past && source.kind === 'run' }),
+    [source, events, version, now, end, count, past],
+  )
 }
 
 /** Returns a name for the log in view. Another run, or another check, has another one. */

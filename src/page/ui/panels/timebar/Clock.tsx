@@ -89,14 +89,23 @@ function useSpeedWords(): string {
     setWords('')
     if (!running) return
     let samples: readonly Sample[] = []
+    let heardAt = performance.now()
+    const unsubscribe = run.subscribe((now, before) => {
+      if (now.clock !== before.clock) heardAt = performance.now()
+    })
     const look = setInterval(() => {
-      const { clock, events } = run.getState()
+      const { clock, events, isUnattended } = run.getState()
+      // The clock of an unattended run may be a second old, which must not count as slowness.
+      const wall = isUnattended ? heardAt : performance.now()
       // Do not measure while the lab starts, or while nothing is left to happen at "as fast as possible".
       if (events.length === 0 || document.hidden || (clock.idle && pace.mode === 'max')) samples = []
-      else samples = withSample(samples, { wall: performance.now(), now: clock.now })
+      else samples = withSample(samples, { wall, now: clock.now })
       setWords(speedText(samples, pace))
     }, 500)
-    return () => clearInterval(look)
+    return () => {
+      clearInterval(look)
+      unsubscribe()
+    }
   }, [run, runId, pace, running])
   return words
 }
