@@ -2,7 +2,7 @@ import { serverOf } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { readLab } from '../../lab/read-lab.ts'
-import { DATABASE_FILE, optionalPath } from '../../process/image.ts'
+import { DATABASE_FILE, optionalPath, SERVICE_FILE } from '../../process/image.ts'
 
 /** A part that a site has only if one of its lessons needs it. */
 export interface OptionalPart {
@@ -44,6 +44,12 @@ const PARTS: readonly OptionalPart[] = [
     name: 'the quick start of SQLAlchemy',
     paths: [optionalPath(DATABASE_FILE)],
     mentioned: /sqlalchemy|sqlmodel|postgres|psycopg|asyncpg/i,
+  },
+  {
+    // The same holds for these.
+    name: 'the quick start of prometheus_client and psycopg',
+    paths: [optionalPath(SERVICE_FILE)],
+    mentioned: /prometheus|postgres|psycopg/i,
   },
   {
     name: 'the libraries for serverless functions (boto3 and others)',
