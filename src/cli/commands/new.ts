@@ -47,7 +47,8 @@ export async function newCourse(dir: string, title: string, from: string[] = [])
   if (chosen !== '') {
     said(
       path.join(dir, 'lessons', 'course.yaml'),
-      `choose the lessons in that file, and look at the site: ${there === '' ? '' : `cd ${dir} && `}npx faultline build --local --open`,
+      'choose the lessons in that file, and look at the site: ' +
+        `${there === '' ? '' : `cd ${dir} && `}npx faultline build --local --open`,
     )
     return OK
   }

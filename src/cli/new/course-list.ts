@@ -20,7 +20,7 @@ export const partsText = (parts: readonly CataloguePart[]): string =>
     '',
   ].join('\n')
 
-/** Adds a name to the list at `keys` in the course's course.yaml, and keeps its comments. Returns whether it has one. */
+/** Adds a name to the list at `keys` in course.yaml, and keeps the comments. Returns false if there is no list. */
 export function addToList(course: Course, keys: (string | number)[], name: string): boolean {
   const file = path.join(course.folder, 'course.yaml')
   const text = fs.readFileSync(file, 'utf8')

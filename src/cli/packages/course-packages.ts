@@ -9,8 +9,7 @@ import { withPackagesSaid } from './provide.ts'
 
 /**
  * Returns the Python packages that a course's lessons need in addition to the sandbox's: those of each starter and
- * solution, as `faultline check` runs them. This machine's packs are added, for
- * the folders that visitors open.
+ * solution, as `faultline check` runs them. This machine's packs are added, for the folders that visitors open.
  */
 export async function packagesOfCourse(
   lessons: readonly LessonOnDisk[],

@@ -60,7 +60,7 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
   return null
 }
 
-/** [D9] Accepts every name of a lesson (names.ts). A link to one that the course leaves out is hidden, but not its text. */
+/** [D9] Accepts every name of a lesson (names.ts). Of a link to one that is left out, only the text remains. */
 function rewriteToLesson(
   link: Token,
   name: string,

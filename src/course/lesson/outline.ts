@@ -146,7 +146,7 @@ class OutlineReader {
     const line = this.#lineOf('parts', other.entry)
     const help =
       other.isBuiltIn === part.isBuiltIn
-        ? 'Keep one of the two. To split a part, give the second half a `title` and `lessons` of its own, without `part`.'
+        ? 'Keep one of the two. To split a part, give the second half `title` and `lessons`, but no `part`.'
         : `Rename your own part, or keep only ${PREFIX}${part.id}: lessons in your folder of that name join it.`
     this.#report(at, `two parts have the id ${part.id}; the other is on line ${line}`, help)
     return false

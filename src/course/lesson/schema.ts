@@ -204,7 +204,8 @@ const partEntrySchema = z.strictObject({
   part: text
     .optional()
     .describe(
-      'The part: a folder of yours, such as 01-caching, or a built-in one, such as faultline/resilience. Leave it out to make a new part from `title` and `lessons`',
+      'The part: a folder of yours, such as 01-caching, or a built-in one, such as faultline/resilience. ' +
+        'Leave it out to make a new part from `title` and `lessons`',
     ),
   title: text.optional().describe("A title to show instead of the part's own"),
   opening: text.optional().describe("An opening to show instead of the part's own, in Markdown"),
@@ -240,7 +241,8 @@ export const courseSchema = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'With true, checks that the starter already passes are regression guards: they can cost points, but earn none. By default, only built-in lessons have guards',
+      'With true, checks that the starter already passes are regression guards: they can cost points, but earn none. ' +
+        'By default, only built-in lessons have guards',
     ),
   reports: z
     .string()
@@ -263,7 +265,8 @@ export const courseSchema = z.strictObject({
     .min(1, 'the list is empty')
     .optional()
     .describe(
-      'The parts of the course, in order: a list of names, or of {part, title, lessons, without}. By default, the folders of lessons/',
+      'The parts of the course, in order: a list of names, or of {part, title, lessons, without}. ' +
+        'By default, the folders of lessons/',
     ),
   drafts: z
     .array(text)
