@@ -75,6 +75,8 @@ test('[D11] a learner passes a lesson, and is offered no solution', async ({ pag
 })
 
 test('[D11] no file of the site or of a SCORM package has a line of a solution', async () => {
+  // It packs the whole sandbox, then unpacks and reads all of it.
+  test.slow()
   const built = await faultline(made.dir, 'build', '--no-solutions', '--lms', 'scorm')
   expect(built.code, built.stderr).toBe(0)
   const lines = secretLines(CHOSEN.map((id) => `lessons/${id}`))
