@@ -7,13 +7,17 @@ import { MINUTE, planOf, type SittingLesson } from '../../src/course/sitting/pla
 import { deploying } from '../../src/course/sitting/play.ts'
 import { editionOf } from '../../src/course/sitting/rules.ts'
 import type { Ns } from '../../src/lib/time.ts'
+import { EVERY } from '../../src/page/stores/sitting/checkpoints.ts'
 import type { Clock } from '../../src/page/stores/sitting/saved-sitting.ts'
+import { storedCheckpoint } from '../../tests/browser/stored-checkpoint.ts'
 import { running, usageOf, withSite } from '../browser/sitting.ts'
 import type { Bench } from '../kit/bench.ts'
 import { now } from '../kit/clock.ts'
 import { rounded } from '../kit/line.ts'
 
 const EXAM = '08-capstone/04-exam'
+/** The minute of reopening. All tasks are solved by then. */
+const LATE = 118
 
 export const bench: Bench = {
   name: 'exam',
@@ -24,26 +28,46 @@ export const bench: Bench = {
   budget: { text: '10 s', met: (line) => line.ours <= 10 },
   rounds: 1,
   browser: true,
-  measure: (_rounds, minutes = 118) =>
+  measure: (_rounds, minutes = LATE) =>
     withSite(async (context, url) => {
-      const page = context.pages()[0]!
-      await page.goto(url)
-      await write(page, EXAM, await solvedUntil(minutes * MINUTE))
-      await setClock(page, minutes * MINUTE)
-      const begun = now()
-      await page.goto(`${url}#/sitting/${EXAM}`)
-      await running(page)
-      const resumed = now() - begun
+      const first = Math.max(EVERY, minutes * MINUTE - EVERY)
+      // A tab of the site that runs nothing, for its storage.
+      const storage = context.pages()[0]!
+      await storage.goto(`${url}sandbox/manifest.json`)
+      await write(storage, EXAM, await solvedUntil(first))
+      const openAt = async (t: Ns): Promise<{ page: Page; seconds: number }> => {
+        await write(storage, `${EXAM}:clock`, { now: t, seen: Date.now(), paused: 0, delivered: 0, draft: 'bench' })
+        const page = await context.newPage()
+        const begun = now()
+        await page.goto(`${url}#/sitting/${EXAM}`)
+        await running(page)
+        return { page, seconds: (now() - begun) / 1000 }
+      }
+
+      const replayed = await openAt(first)
+      let stored = await storedCheckpoint(storage, EXAM)
+      for (; stored === null || stored.now < first; stored = await storedCheckpoint(storage, EXAM))
+        await storage.waitForTimeout(250)
+      await replayed.page.close()
+      const typical = await openAt(stored.now + EVERY / 2)
+      await typical.page.close()
+      // The worst case: the tab was closed just before the next checkpoint.
+      const { page, seconds } = await openAt(stored.now + EVERY)
       const usage = await usageOf(context)
+      const points = await handIn(page)
+      if (minutes === LATE && points !== '44 of 44') throw new Error(`the resumed exam has earned ${points} points`)
       return {
-        ours: [resumed / 1000],
+        ours: [seconds],
         peer: [],
         extra: {
           minutes,
+          typical_s: rounded(typical.seconds),
+          replay_s: rounded(replayed.seconds),
           lab_s: rounded(usage.sandbox.seconds),
           page_s: rounded(usage.page.seconds),
           tab_mb: rounded(usage.sandbox.mb + usage.page.mb),
-          points: await handIn(page),
+          stored_mb: rounded(stored.bytes / 1e6),
+          points,
         },
       }
     }),
@@ -71,9 +95,6 @@ const write = (page: Page, name: string, value: SittingRecord | Clock): Promise<
     `faultline:sitting:${name}`,
     JSON.stringify(value),
   ] as const)
-
-const setClock = (page: Page, t: Ns): Promise<void> =>
-  write(page, `${EXAM}:clock`, { now: t, seen: Date.now(), paused: 0, delivered: 0, draft: 'bench' })
 
 async function handIn(page: Page): Promise<string> {
   await page.getByRole('button', { name: 'Hand in…' }).click()

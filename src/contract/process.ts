@@ -251,6 +251,15 @@ export interface Process {
    */
   takesBack?(checkpoint: unknown): boolean
   /**
+   * Returns the complete state as plain data, for another engine (C5). It may include views of live memory, so it is
+   * valid only until the next call. If this function is missing, the process cannot be saved.
+   */
+  save?(): unknown
+  /** Whether `save` is possible now. If this function is missing, it always is. */
+  canSave?(): boolean
+  /** Continues from what a process with the same spec has saved. Only for a process that has not run. */
+  load?(saved: unknown): void | Promise<void>
+  /**
    * Returns the content of the disk at the end of the process, which was killed or ended in good order. The next start
    * of the same machine gets it.
    */

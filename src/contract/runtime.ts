@@ -11,6 +11,7 @@ import {
   type Verdict,
 } from './grade.ts'
 import { runRequestSchema, type RunRequest } from './run.ts'
+import { refusalSchema, type KeepPart, type Refusal, type SavedRun, type StoredRun } from './saved-run.ts'
 import { socketNewsSchema, type SocketNews } from './sockets.ts'
 import { contentOf, filesSchema, type Files } from './files.ts'
 import type { Packages } from './lab.ts'
@@ -32,7 +33,8 @@ const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array)
 export interface SandboxRuntime {
   /** Resolves once the engine is loaded and a run would start at once. Safe to call often. */
   warm(onProgress?: (p: BootProgress) => void): Promise<void>
-  start(request: RunRequest, listener: RunListener, world?: OutsideWorld): Promise<Run>
+  /** `from`: a checkpoint to continue from, if the runtime can and the request leads to it (SPEC C5). */
+  start(request: RunRequest, listener: RunListener, world?: OutsideWorld, from?: StoredRun): Promise<Run>
   /**
    * Runs the checks and reports each result as soon as it is known. `onEvents` receives the logs of the worlds in which
    * a check failed.
@@ -92,6 +94,12 @@ export interface Run {
    * change. Missing if the runtime cannot do this.
    */
   setUnattended?(isUnattended: boolean): void
+  /**
+   * Saves a checkpoint at the next possible moment, while the run goes on (SPEC C5). Only new parts are passed to
+   * `keep`. Pass `afresh` unless the previous call has succeeded and its parts are still stored. Missing if the runtime
+   * cannot do this.
+   */
+  save?(keep: KeepPart, afresh: boolean): Promise<SavedRun>
   /** Ends the run and closes the log with run.end. Resolves with the run's summary. */
   stop(): Promise<RunSummary>
 }
@@ -119,6 +127,11 @@ export type Place = z.infer<typeof placeSchema>
 export interface RunListener {
   /** Reports the progress of starting the lab's services. */
   starting?(starting: Starting): void
+  /**
+   * Called before any event if the run was given a checkpoint. With null, the events up to the checkpoint will not be
+   * delivered. Otherwise the run starts from the beginning.
+   */
+  resumed?(refusal: Refusal | null): void
   /** Delivers events in order and without gaps, at most one batch per frame. */
   events(events: LabEvent[]): void
   clock(clock: ClockState): void
@@ -213,7 +226,12 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
     request: runRequestSchema,
     hasWorld: z.boolean(),
     returns: z.optional(z.boolean()),
+    /** The parts of a checkpoint to continue from, with their numbers. */
+    from: z.optional(z.array(z.tuple([z.int(), z.custom<Blob>((value) => value instanceof Blob)]))),
   }),
+  z.object({ type: z.literal('save'), runId: z.string(), afresh: z.boolean() }),
+  /** The answer to each `saved-part`. */
+  z.object({ type: z.literal('kept'), runId: z.string() }),
   z.object({ type: z.literal('command'), runId: z.string(), command: worldCommandSchema }),
   z.object({ type: z.literal('pace'), runId: z.string(), pace: paceSchema }),
   z.object({ type: z.literal('step'), runId: z.string(), toEvent: z.optional(z.boolean()) }),
@@ -279,6 +297,11 @@ export const engineMessageSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('events'), runId: z.string(), events: z.array(labEventSchema) }),
   z.object({ type: z.literal('clock'), runId: z.string(), clock: clockStateSchema }),
   z.object({ type: z.literal('returned'), runId: z.string(), events: z.int() }),
+  z.object({ type: z.literal('resumed'), runId: z.string(), refusal: z.nullable(refusalSchema) }),
+  /** The answers to `save`: the new parts, not yet compressed, and then `saved` or `unsaved`. */
+  z.object({ type: z.literal('saved-part'), runId: z.string(), id: z.int(), bytes }),
+  z.object({ type: z.literal('saved'), runId: z.string(), now: z.number(), events: z.int(), parts: z.array(z.int()) }),
+  z.object({ type: z.literal('unsaved'), runId: z.string(), reason: z.string() }),
   z.object({ type: z.literal('socket'), runId: z.string(), socket: z.number(), news: socketNewsSchema }),
   z.object({ type: z.literal('ended'), runId: z.string(), summary: runSummarySchema }),
   z.object({

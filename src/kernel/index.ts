@@ -1,6 +1,7 @@
 /** The kernel: a lab as a deterministic world in virtual time (docs/SPEC.md). */
 export { World, type Budget, type WorldOptions } from './world.ts'
 export type { Checkpoint } from './checkpoint.ts'
+export type { LogMark } from './log.ts'
 export { arrivesAt } from './net/delay.ts'
 export type { KernelEvent, State } from './state.ts'
 

@@ -1,7 +1,7 @@
 import type { TimedCommand, WorldCommand } from '../contract/commands.ts'
 import { LOG_FORMAT, type LabEvent } from '../contract/events.ts'
 import { inWords } from '../contract/limits.ts'
-import type { ProcessFactory } from '../contract/process.ts'
+import type { Process, ProcessFactory } from '../contract/process.ts'
 import type { SocketNews } from '../contract/sockets.ts'
 import type { Ns } from '../lib/time.ts'
 import type { OutsideWorld } from '../contract/world.ts'
@@ -13,7 +13,7 @@ import { dispatch } from './dispatch.ts'
 import { beyondLimits } from './function-environments.ts'
 import { emit, type Kernel, type WorldRequest } from './kernel.ts'
 import { create, newProcesses } from './lifecycle.ts'
-import { Log } from './log.ts'
+import { Log, type LogMark } from './log.ts'
 import { showWaiting } from './output-rate-limit.ts'
 import { pop } from '../lib/priority-queue.ts'
 import { firstVolumes } from './volumes.ts'
@@ -124,6 +124,21 @@ export class World {
   /** The kernel's whole state, read-only. */
   get state(): Readonly<State> {
     return this.#k.state
+  }
+
+  /** The live processes, by their index in the state. */
+  get handles(): readonly (Process | null)[] {
+    return this.#k.handles
+  }
+  get factory(): ProcessFactory {
+    return this.#k.factory
+  }
+
+  /** Instead of `boot`: continues from a moment that another world has reached with the same request (SPEC C5). */
+  adopt(state: State, log: LogMark, handles: readonly (Process | null)[]): void {
+    this.#k.state = { ...state, replayed: state.recorded.length }
+    this.#k.handles.splice(0, Infinity, ...handles)
+    this.log.rewind(log)
   }
 
   /** Runs one kernel event and its consequences. */

@@ -136,7 +136,8 @@ export function sharedPages(
   return pages
 }
 
-function changedRuns(image: Pick<MemoryImage, 'runs'>, heap: Uint8Array): Pages[] {
+/** Like `changedPages`, but returns only where they are. */
+export function changedRuns(image: Pick<MemoryImage, 'runs'>, heap: Uint8Array): Pages[] {
   const isZero = zeroIn(heap)
   const changed: Pages[] = []
   const add = (at: number): void => addPage(changed, at)

@@ -72,7 +72,11 @@ export class ProcessModels {
     this.#around = around
   }
 
+  /** Whether the program has imported onnxruntime, whose state is outside the interpreter. */
+  isUsed = false
+
   ready(): Promise<void> {
+    this.isUsed = true
     return this.#inference.ready()
   }
 

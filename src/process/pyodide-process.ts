@@ -29,6 +29,8 @@ import type { Machine } from './machine.ts'
 import type { MachinePool } from './pool.ts'
 import { Processor } from './cpu-time.ts'
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
+import { canSaveFiles } from './saved-files.ts'
+import { loadInterpreter, prepareFor, saveInterpreter, type SavedInterpreter } from './saved-interpreter.ts'
 import { SavedMemory } from './saved-memory.ts'
 import { Stacks } from './stacks.ts'
 import { VolumeCopy, type KnownFiles } from './volumes.ts'
@@ -55,9 +57,20 @@ export interface ProcessOptions {
 
 const decoder = new TextDecoder()
 
-interface Checkpoint extends Weighed {
+interface Checkpoint extends Weighed, OwnState {
   memory: SavedMemory
   files: FilesCheckpoint
+  /** The length of the interpreter's table of JavaScript values. */
+  references: number
+}
+
+interface Saved extends OwnState {
+  interpreter: SavedInterpreter
+  lastStack: number
+}
+
+/** The state of a process outside its interpreter. */
+interface OwnState {
   entropy: EntropyState
   steps: number
   processorTime: Ns
@@ -65,8 +78,6 @@ interface Checkpoint extends Weighed {
   limits: { memory: number; allowed: number | null; disk: number; umask: number }
   volumes: KnownFiles
   models: ProcessModels['sessions']
-  /** The length of the interpreter's table of JavaScript values. */
-  references: number
   /** The state depends on the process's entropy, so only a process with the same entropy can continue from it. */
   isByChance: boolean
 }
@@ -232,16 +243,35 @@ export class PyodideProcess implements Process {
     const before = earlier as Checkpoint | null | undefined
     const memory = new SavedMemory(instance, this.machine.memory, before && before.memory)
     const files = captureFiles(module.FS, before?.files)
+    const references = proxyTableLength(module)
+    return { memory, files, references, parts: () => partsOf(memory, files), ...this.ownState() }
+  }
+
+  canSave(): boolean {
+    return this.hasCheckpoint() && !this.models.isUsed && canSaveFiles(this.machine.instance.module.FS)
+  }
+
+  save(): Saved {
+    return { interpreter: saveInterpreter(this.machine), lastStack: this.stacks.last, ...this.ownState() }
+  }
+
+  async load(state: unknown): Promise<void> {
+    const saved = state as Saved
+    await prepareFor(this.machine, saved.interpreter)
+    this.machine.instance.files.rest()
+    loadInterpreter(this.machine, saved.interpreter)
+    this.stacks.last = saved.lastStack
+    this.restoreOwn(saved)
+  }
+
+  private ownState(): OwnState {
+    const { instance } = this.machine
     return {
-      memory,
-      files,
-      parts: () => partsOf(memory, files),
       entropy: [...this.entropy],
       steps: this.steps,
       processorTime: this.processor.total,
       exited: this.exited,
-      references: proxyTableLength(module),
-      isByChance: this.chance.look(this.entropy, module.HEAPU8),
+      isByChance: this.chance.look(this.entropy, instance.module.HEAPU8),
       limits: {
         memory: instance.heap.limit,
         allowed: this.allowed,
@@ -265,6 +295,11 @@ export class PyodideProcess implements Process {
     growProxyTable(instance.module, saved.references)
     saved.memory.putBack(instance)
     restoreFiles(instance.module.FS, saved.files)
+    this.restoreOwn(saved)
+  }
+
+  private restoreOwn(saved: OwnState): void {
+    const { instance } = this.machine
     Object.assign(instance.heap, { limit: saved.limits.memory, isOver: false })
     this.allowed = saved.limits.allowed
     instance.files.free = saved.limits.disk

@@ -63,6 +63,19 @@ export class ReplayingProcess implements Process {
     this.#given = []
   }
 
+  canSave(): boolean {
+    return this.hasCheckpoint() && this.#process.canSave()
+  }
+
+  save(): unknown {
+    return this.#process.save()
+  }
+
+  /** Waits for all files. */
+  load(saved: unknown): Promise<void> {
+    return this.#process.load(saved)
+  }
+
   leave(): unknown {
     return this.#process.leave()
   }

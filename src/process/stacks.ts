@@ -49,7 +49,8 @@ export class Stacks {
   readonly #error: number
   readonly #onSegment: () => void
   readonly #memory: PythonStack
-  #last = 0
+  /** The number of the latest stack. Python's memory holds it too. */
+  last = 0
   /** The running stack (0: none), and those that have reported their end. */
   #current = 0
   readonly #over = new Set<number>()
@@ -152,7 +153,7 @@ export class Stacks {
   }
 
   #start(): void | Promise<void> {
-    const stack = (this.#current = ++this.#last)
+    const stack = (this.#current = ++this.last)
     this.#outcome = null
     const module = this.#module
     if (module.jspiSupported) module.enterTask()

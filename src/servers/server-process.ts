@@ -51,6 +51,12 @@ export class ServerProcess<S> implements Process {
   restore(checkpoint: unknown): void {
     this.#memory = structuredClone(checkpoint as Memory<S>)
   }
+  save(): unknown {
+    return this.#memory
+  }
+  load(saved: unknown): void {
+    this.#memory = saved as Memory<S>
+  }
   disk(orderly: boolean): unknown {
     return this.#memory.inner === null
       ? this.#spec.disk

@@ -26,7 +26,7 @@ export function chosenRuntime(
   }
   return {
     warm: (onProgress) => either((runtime) => runtime.warm(onProgress)),
-    start: (request, listener, world) => either((runtime) => runtime.start(request, listener, world)),
+    start: (...given) => either((runtime) => runtime.start(...given)),
     check: (request, listener, world) => either((runtime) => runtime.check(request, listener, world)),
     prepareCheck: (request) => runtimeAt(choice()).prepareCheck?.(request),
     // A search gives the same result in every place. This one needs no start of its own.

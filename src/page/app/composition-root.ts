@@ -118,6 +118,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     renderReadme: async (text) => (await import('../../course/lesson/readme.ts')).renderReadme(text),
     settings: localSettings,
     sittings: sittingsOf(owner),
+    checkpoints: async () => (await import('../stores/persist/checkpoint-database.ts')).openCheckpoints(owner),
     versions,
     tabs: openTabChannel(owner),
     platform: platform?.store,

@@ -15,7 +15,7 @@ export function lazyRuntime(load: () => Promise<SandboxRuntime>): SandboxRuntime
   }
   return {
     warm: async (onProgress) => (await runtime()).warm(onProgress),
-    start: async (request, listener, world) => (await runtime()).start(request, listener, world),
+    start: async (...given) => (await runtime()).start(...given),
     check: async (request, listener, world) => (await runtime()).check(request, listener, world),
     // Preparing only saves time, so it is no reason to load the runtime.
     prepareCheck: (request) =>

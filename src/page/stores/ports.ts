@@ -21,7 +21,7 @@ import type {
 } from './contract.ts'
 import type { PlatformStore } from './learning-platform.ts'
 import type { Place } from './runtime-choice.ts'
-import type { DraftStorage, FolderJournal, Journal, TabChannel } from './persist/types.ts'
+import type { CheckpointStorage, DraftStorage, FolderJournal, Journal, TabChannel } from './persist/types.ts'
 
 /**
  * Everything outside the stores that they depend on. src/page/app/composition-root.ts chooses the implementations, and tests
@@ -74,6 +74,8 @@ export interface StorePorts {
   progress: ProgressStorage
   settings: SettingsStorage
   sittings: SittingStorage
+  /** Where sittings keep their checkpoints. Loaded when first used. */
+  checkpoints?(): Promise<CheckpointStorage>
   /** What the site was built from. */
   versions?: SiteVersions | undefined
   timers: Timers

@@ -17,9 +17,11 @@ import {
 } from '../../contract/runtime.ts'
 import { isSame as isSameFile } from '../../contract/files.ts'
 import type { RunRequest } from '../../contract/run.ts'
+import type { StoredRun } from '../../contract/saved-run.ts'
 import type { Stop } from '../../contract/breakpoint.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import type { Channel, OpenChannel } from './channel.ts'
+import { Saving, type SavingOptions } from './saving.ts'
 import { SharedCheck, type Judge } from './shared-check.ts'
 import { Watchdog } from './watchdog.ts'
 
@@ -68,6 +70,8 @@ interface RemoteOptions {
   returns?: boolean
   /** Unattended runs report less often. Not for a host, which has other listeners and may be of an older version. */
   rests?: boolean
+  /** Runs can be saved, and continued from what they have saved. */
+  saving?: SavingOptions
   /** Called with a snapshot that the engine made for itself, to be stored for the next start. */
   onSnapshot?: (bytes: Uint8Array) => void
 }
@@ -202,15 +206,25 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
     watch(engine)
   }
 
-  async function start(request: RunRequest, listener: RunListener, world?: OutsideWorld): Promise<Run> {
+  async function start(
+    request: RunRequest,
+    listener: RunListener,
+    world?: OutsideWorld,
+    stored?: StoredRun,
+  ): Promise<Run> {
     const at = await engine()
     const runId = request.runId
+    const fits = stored !== undefined && stored.saved.build === (await options.saving?.build())
+    if (stored !== undefined && !fits) listener.resumed?.('build')
+    const from = fits ? stored.saved.parts.map((id, i): [number, Blob] => [id, stored.parts[i]!]) : undefined
+    const saving = options.saving && new Saving(runId, (message) => at.channel.post(message), options.saving)
     let summarized: (summary: RunSummary) => void
     const summary = new Promise<RunSummary>((resolve) => {
       summarized = resolve
     })
     const finish = (last: RunSummary) => {
       end(at, runId)
+      saving?.end()
       listener.ended(last)
       summarized(last)
     }
@@ -224,14 +238,22 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
         else if (message.type === 'clock') listener.clock(message.clock)
         else if (message.type === 'socket') listener.socket?.(message.socket, message.news)
         else if (message.type === 'returned') listener.returned?.(message.events)
+        else if (message.type === 'resumed') listener.resumed?.(message.refusal)
         else if (message.type === 'starting') listener.starting?.(message.starting)
         else if (message.type === 'started' && !request.forwardOnly) prepareSpare()
         else if (message.type === 'ended') finish(message.summary)
         else if (message.type === 'failed') finish(failedSummary(runId, 'failed', message.message, began))
+        else saving?.message(message)
       },
       failed: (reason) => finish(failedSummary(runId, 'watchdog', reason, began)),
     })
-    at.channel.post({ type: 'start', request, hasWorld: world !== undefined, ...(returns ? { returns } : {}) })
+    at.channel.post({
+      type: 'start',
+      request,
+      hasWorld: world !== undefined,
+      ...(returns ? { returns } : {}),
+      ...(from ? { from } : {}),
+    })
     return {
       id: runId,
       send: (command: WorldCommand) => at.channel.post({ type: 'command', runId, command }),
@@ -246,6 +268,7 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
       ...(options.rests
         ? { setUnattended: (isUnattended: boolean) => at.channel.post({ type: 'unattended', runId, isUnattended }) }
         : {}),
+      ...(saving ? { save: saving.save.bind(saving) } : {}),
       stop: () => {
         at.channel.post({ type: 'stop', runId })
         return summary

@@ -131,6 +131,12 @@ export class Engine {
       case 'goto':
         this.#live(message.runId)?.goTo(message.place)
         break
+      case 'save':
+        this.#live(message.runId)?.save(message.afresh)
+        break
+      case 'kept':
+        this.#live(message.runId)?.kept()
+        break
       case 'stop':
         this.#live(message.runId)?.stop()
         break
@@ -167,7 +173,8 @@ export class Engine {
     })
   }
 
-  async #start({ request, hasWorld, returns = false }: Extract<HostMessage, { type: 'start' }>): Promise<void> {
+  async #start(message: Extract<HostMessage, { type: 'start' }>): Promise<void> {
+    const { request, hasWorld, returns = false } = message
     const outside = hasWorld ? cachedOutsideWorld(this.#outsideOf(request.runId), () => run.history) : undefined
     const onSocket = (socket: number, news: SocketNews) => {
       if (!run.isReturning) this.#host.post({ type: 'socket', runId: request.runId, socket, news })
@@ -183,10 +190,10 @@ export class Engine {
     this.#run?.stop()
     this.#run = run
     const work = this.#runDone.then(async () => {
-      if (!this.#openGuests || !request.apart) return run.run()
+      if (!this.#openGuests || !request.apart) return run.run(message.from)
       const isolated = new IsolatedServices(await this.#openGuests(), request.lab, request.apart)
       factory = isolated.besideOnce(factory, limitsOf(request))
-      return run.run().finally(() => isolated.close())
+      return run.run(message.from).finally(() => isolated.close())
     })
     this.#runDone = work.then(
       () => {},

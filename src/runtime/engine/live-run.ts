@@ -5,6 +5,8 @@ import { isWire, meets, type Stop } from '../../contract/breakpoint.ts'
 import type { ClockState, Place, RunSummary } from '../../contract/runtime.ts'
 import type { World } from '../../kernel/index.ts'
 import type { EngineHost } from './host.ts'
+import { resume, type Parts } from './saved/resume.ts'
+import { Saver } from './saved/saver.ts'
 import { TimeTravel } from './time-travel.ts'
 
 /** Milliseconds of work between two moments at which messages are handled. */
@@ -41,7 +43,9 @@ const AWAITED = 250
 /** Runs a lab that somebody watches. It paces virtual time by the wall clock and applies commands between two steps. */
 export class LiveRun {
   readonly id: string
+  readonly #request: RunRequest
   readonly #world: World
+  readonly #saver: Saver
   readonly #host: EngineHost
   readonly #realNow: () => number
   readonly #startedAt: number
@@ -85,6 +89,7 @@ export class LiveRun {
     returns = false,
   ) {
     this.id = request.runId
+    this.#request = request
     this.#host = host
     this.#realNow = realNow
     this.#startedAt = realNow()
@@ -100,6 +105,14 @@ export class LiveRun {
         this.#stoppedAt ??= event.seq
     })
     this.#timeTravel = returns ? new TimeTravel(this.#world, realNow) : null
+    this.#saver = new Saver(this.#world, request, (message) => {
+      // The listener stores its log and its clock with the checkpoint, so neither may be behind it.
+      if (message.type === 'saved') {
+        this.#flush()
+        this.#tellClock()
+      }
+      host.post(message)
+    })
   }
 
   /** Whether the run is replaying events that have already happened. */
@@ -154,11 +167,24 @@ export class LiveRun {
     this.#wake()
   }
 
-  /** Boots the lab and runs it until it ends. Resolves with the summary after the whole log was sent. */
-  async run(): Promise<RunSummary> {
+  save(afresh: boolean): void {
+    this.#saver.want(afresh)
+    this.#wake()
+  }
+
+  kept(): void {
+    this.#saver.kept()
+    this.#wake()
+  }
+
+  /**
+   * Boots the lab, or continues from a stored checkpoint, and runs it until it ends. Resolves with the summary after
+   * the whole log was sent.
+   */
+  async run(from?: Parts): Promise<RunSummary> {
     const world = this.#world
     this.#timeTravel?.begin()
-    await world.boot()
+    if (from === undefined || !(await this.#resume(from))) await world.boot()
     this.#anchorHere()
     this.#host.post({ type: 'started', runId: this.id })
     while (!world.ended) {
@@ -168,13 +194,25 @@ export class LiveRun {
       if (quiet === 0) this.#flush()
       this.#timeTravel?.worked(this.#realNow() - begun, begun < this.#awaitedUntil)
       if (this.#stopping) world.end('stopped', 'the run was stopped')
-      if (!world.ended) await this.#rest(quiet)
+      if (!world.ended) await (this.#saveSome() ? this.#host.turn() : this.#rest(quiet))
     }
+    this.#saver.cancel()
     this.#flush()
     this.#tellClock()
     const summary = this.#summary()
     world.dispose()
     return summary
+  }
+
+  async #resume(from: Parts): Promise<boolean> {
+    const refusal = await resume(this.#world, this.#request, from)
+    this.#host.post({ type: 'resumed', runId: this.id, refusal })
+    return refusal === null
+  }
+
+  /** Commands come before the work on a checkpoint. */
+  #saveSome(): boolean {
+    return this.#acts.length === 0 && this.#saver.work()
   }
 
   async #slice(): Promise<void> {

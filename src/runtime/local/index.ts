@@ -1,9 +1,11 @@
+import { digestOf } from '../../contract/link-encoding.ts'
 import type { EngineMessage, SandboxRuntime } from '../../contract/runtime.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
 import { lackingIn } from './browser-support.ts'
 import { downloadAssets, type Part, type SandboxAssets } from './assets.ts'
+import { compressor } from './compress.ts'
 import type { Download } from './download.ts'
 import { openFrame } from './frame.ts'
 import { judgeCount } from './judge-count.ts'
@@ -79,7 +81,10 @@ export function createLocalRuntime(base: string): SandboxRuntime {
       begin().catch(failDownload)
     })
 
+  let build: Promise<string> | undefined
   return createRemoteRuntime(open, {
+    // It is asked only once an engine is open.
+    saving: { build: () => (build ??= buildOf(downloading!)), compress: compressor() },
     spare: true,
     returns: true,
     rests: true,
@@ -89,6 +94,10 @@ export function createLocalRuntime(base: string): SandboxRuntime {
     },
   })
 }
+
+/** The manifest has the hashes of all files besides the worker's script. */
+const buildOf = async ({ manifest, worker }: SandboxAssets): Promise<string> =>
+  digestOf({ manifest: JSON.stringify(await manifest), worker: await worker })
 
 /** Sends each part as soon as it has arrived. */
 async function sendParts(port: MessagePort, parts: Part[]): Promise<void> {

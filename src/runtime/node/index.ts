@@ -4,13 +4,21 @@ import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
+import type { SavingOptions } from '../client/saving.ts'
 
 const IMAGE = fileURLToPath(new URL('../../../public/sandbox', import.meta.url))
 
+interface NodeOptions {
+  folder?: string
+  spare?: boolean
+  judges?: number
+  returns?: boolean
+  saving?: SavingOptions
+  worker?: URL
+}
+
 /** The sandbox in worker threads of this Node process, for the command line and tests. */
-export function createNodeRuntime(
-  options: { folder?: string; spare?: boolean; judges?: number; returns?: boolean; worker?: URL } = {},
-): SandboxRuntime {
+export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
   const folder = options.folder ?? IMAGE
   const starting = new Set<Worker>()
   const open: OpenChannel = (handlers, onProgress) =>
@@ -49,6 +57,7 @@ export function createNodeRuntime(
   const runtime = createRemoteRuntime(open, {
     spare: options.spare ?? false,
     returns: options.returns ?? false,
+    ...(options.saving ? { saving: options.saving } : {}),
     ...(options.judges === undefined ? {} : { judges: options.judges }),
   })
   const dispose = (): void => {

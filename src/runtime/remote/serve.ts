@@ -193,6 +193,9 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
         return failed(message.runId)(new Error('a lab on a host does not stop at events'))
       case 'goto':
         return failed(message.runId)(new Error('a lab on a host does not go back in time'))
+      case 'save':
+      case 'kept':
+        return failed(message.runId)(new Error('a lab on a host saves no checkpoints'))
       case 'stop':
         return withRun(message.runId, (run) => void run.stop())
       case 'check':

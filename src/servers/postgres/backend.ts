@@ -1,4 +1,4 @@
-import { errorIn, firstColumn, Frames, queryMessage } from './frames.ts'
+import { errorIn, firstColumn, Frames, queryMessage, type FramesState } from './frames.ts'
 import type { Node } from './disk.ts'
 import { Libraries, type Loaded } from './libraries.ts'
 import type { MemoryImage, Own, ServerMemory, Share } from './memory.ts'
@@ -27,7 +27,7 @@ export interface IdleState {
   libraries: Loaded
   timers: [number, number][]
   signals: number[]
-  frames: Frames
+  frames: FramesState
   inputOver: boolean
   writable: boolean
   isConnected: boolean
@@ -212,7 +212,7 @@ export class Backend {
       libraries: this.libraries.loaded,
       timers: [...this.timers],
       signals: [...this.signals],
-      frames: this.#frames.copy(),
+      frames: this.#frames.state,
       inputOver: this.#inputOver,
       writable: this.writable,
       isConnected: this.#isConnected,
@@ -237,7 +237,7 @@ export class Backend {
     for (const [which, at] of state.timers) this.timers.set(which, at)
     this.signals = [...state.signals]
     this.#input = []
-    this.#frames = state.frames.copy()
+    this.#frames = Frames.from(state.frames)
     this.#inputOver = state.inputOver
     this.writable = state.writable
     this.#isConnected = state.isConnected

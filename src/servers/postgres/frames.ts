@@ -2,6 +2,11 @@ const SSL_REQUEST = 80877103,
   GSS_REQUEST = 80877104
 const MAX_STARTUP = 10_000
 
+export interface FramesState {
+  rest: Uint8Array<ArrayBuffer>
+  hasStarted: boolean
+}
+
 /** Collects a client's bytes until a message is whole. */
 export class Frames {
   #rest = new Uint8Array(0)
@@ -13,10 +18,14 @@ export class Frames {
     this.#hasStarted = hasStarted
   }
 
-  copy(): Frames {
-    const copy = new Frames(this.#hasStarted)
-    copy.#rest = this.#rest
-    return copy
+  get state(): FramesState {
+    return { rest: this.#rest, hasStarted: this.#hasStarted }
+  }
+
+  static from({ rest, hasStarted }: FramesState): Frames {
+    const frames = new Frames(hasStarted)
+    frames.#rest = rest
+    return frames
   }
 
   take(bytes: Uint8Array): Uint8Array[] {

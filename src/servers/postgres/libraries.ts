@@ -9,7 +9,8 @@ import type { SystemCalls } from './system-calls.ts'
  */
 interface Library {
   path: string
-  module: WebAssembly.Module
+  /** Its file. The compiled module is looked up by it, so that a library is plain data. */
+  bytes: Uint8Array
   memoryBase: number
   tableBase: number
 }
@@ -80,13 +81,12 @@ export class Libraries {
       try {
         const file = this.#system.machine.disk.get(path)
         if (!('bytes' in file)) throw new Error('a folder')
-        const module = compile(file.bytes),
-          { memory, memoryAlignment, table } = sizes(module)
+        const { memory, memoryAlignment, table } = sizes(compile(file.bytes))
         const memoryBase = memory ? this.#main.emscripten_builtin_memalign(Math.max(16, memoryAlignment), memory) : 0
         this.#system.bytes.fill(0, memoryBase, memoryBase + memory)
         const library: Library = {
           path,
-          module,
+          bytes: file.bytes,
           memoryBase,
           tableBase: table ? this.#main.__indirect_function_table.length : 0,
         }
@@ -137,7 +137,8 @@ export class Libraries {
   }
 
   #link(library: Library): Exports {
-    const { module, memoryBase, tableBase } = library,
+    const { memoryBase, tableBase } = library,
+      module = compile(library.bytes),
       table = this.#main.__indirect_function_table
     const needed = WebAssembly.Module.imports(module),
       main = this.#main as Exports

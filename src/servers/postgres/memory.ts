@@ -52,6 +52,11 @@ const STEP = 4 * PAGE,
 const VARIABLES: Range = [2621440, 3042224]
 const STACK_END = 11430832
 
+function isZero(words: Int32Array, from: number, to: number): boolean {
+  for (let i = from; i < to; i++) if (words[i] !== 0) return false
+  return true
+}
+
 export class ServerMemory {
   readonly memory: WebAssembly.Memory
   /** Where each process has its own. */
@@ -217,16 +222,17 @@ export class ServerMemory {
     return { own: { parts: parts.map((part) => part.slice()), stack }, heap: { ...heap, places: [...heap.places] } }
   }
 
-  image(): MemoryImage {
+  /** `isView`: the result refers to the live memory, and is valid only until a process runs. */
+  image(isView = false): MemoryImage {
     this.run(null)
     const { bytes } = this,
-      words = new BigUint64Array(bytes.buffer),
+      words = new Int32Array(bytes.buffer),
       parts: MemoryImage['parts'] = []
     let start = -1
     for (let at = Math.floor(STACK_END / BLOCK) * BLOCK; at <= bytes.length; at += BLOCK) {
-      const isFull = at < bytes.length && words.subarray(at / 8, (at + BLOCK) / 8).some((word) => word !== 0n)
+      const isFull = at < bytes.length && !isZero(words, at / 4, (at + BLOCK) / 4)
       if (isFull === start >= 0) continue
-      if (!isFull) parts.push({ at: start, bytes: bytes.slice(start, at) })
+      if (!isFull) parts.push({ at: start, bytes: isView ? bytes.subarray(start, at) : bytes.slice(start, at) })
       start = isFull ? at : -1
     }
     return { size: bytes.length / PAGE, parts, own: this.#own, free: [...this.#free], top: this.#top }

@@ -16,11 +16,12 @@ import { fillEntropy } from '../../process/entropy.ts'
 import { unpack } from './archive.ts'
 import type { Backend } from './backend.ts'
 import { runInitScripts } from './init-scripts.ts'
-import { Conversation } from './statement-events.ts'
+import { Conversation, type ConversationState } from './statement-events.ts'
 import { Disk } from './disk.ts'
 import { checkNew, EntryPointError, hostRules, readSetup, settingsOf, statements, type Setup } from './entry-point.ts'
 import { FILES, PROGRAM } from './image.ts'
 import { compileProgram, type Program } from './program.ts'
+import { loadServer, saveServer, type SavedServer } from './saved-server.ts'
 import { DATA, PostgresServer, ServerFailure, weigh, type ServerImage, type ServerMachine } from './server.ts'
 import { canSuspend } from './suspend.ts'
 
@@ -67,9 +68,16 @@ interface Client {
   waited: unknown
 }
 
-interface Checkpoint extends Weighed {
-  server: ServerImage | null
-  clients: [fd: number, client: Client, pid: number | undefined][]
+type Checkpoint = Weighed & OwnState & { server: ServerImage | null }
+type Saved = OwnState & { server: SavedServer | null }
+
+/** The state of the process outside its server, as plain data. */
+interface OwnState {
+  clients: (Pick<Client, 'peer' | 'name' | 'sent'> & {
+    fd: number
+    pid: number | undefined
+    conversation: ConversationState | null
+  })[]
   files: Map<string, Uint8Array>
   entropy: ProcessSpec['entropy']
   room: number | null
@@ -84,6 +92,8 @@ class PostgresProcess implements Process {
   readonly #clients = new Map<number, Client>()
   #files = new Map<string, Uint8Array>()
   #server: PostgresServer | null = null
+  /** The sandbox's archive of the server's files, once it has been read. */
+  #archive: Uint8Array | null = null
   #now: Ns = 0
   #wall = 0
   #outputs: ProcessOutput[] = []
@@ -217,6 +227,7 @@ class PostgresProcess implements Process {
       { env, argv } = this.#spec
     const disk = this.#makeDisk(),
       left = this.#left()
+    this.#archive = files
     unpack(files, disk)
     const setup = readSetup(env, (path) => this.#text(path))
     if (left) {
@@ -351,17 +362,37 @@ class PostgresProcess implements Process {
   checkpoint(): Checkpoint | null {
     const server = this.#server?.image() ?? null
     if (this.#server && !server) return null
+    return { server, parts: () => (server ? weigh(server) : []), ...this.#ownState() }
+  }
+
+  canSave(): boolean {
+    return this.hasCheckpoint()
+  }
+
+  save(): Saved {
+    return { server: this.#server && saveServer(this.#server.image(true)!, this.#archive!), ...this.#ownState() }
+  }
+
+  async load(saved: unknown): Promise<void> {
+    const { server, ...own } = saved as Saved
+    const { program, files } = await this.#parts()
+    this.#archive = files
+    this.restore({ ...own, server: server && loadServer(server, program, files) })
+  }
+
+  #ownState(): OwnState {
     return {
-      server,
-      clients: [...this.#clients].map(([fd, client]) => [
+      clients: [...this.#clients].map(([fd, { peer, name, sent, backend, conversation }]) => ({
         fd,
-        { ...client, backend: null, conversation: client.conversation?.copy(this.#tell) ?? null },
-        client.backend?.pid,
-      ]),
+        peer,
+        name,
+        sent,
+        pid: backend?.pid,
+        conversation: conversation?.state ?? null,
+      })),
       files: new Map(this.#files),
       entropy: [...this.#entropy],
       room: this.#room,
-      parts: () => (server ? weigh(server) : []),
     }
   }
 
@@ -371,9 +402,9 @@ class PostgresProcess implements Process {
     else this.#server = null
     const backends = server ? this.#server!.restore(server) : null
     this.#clients.clear()
-    for (const [fd, saved, pid] of clients) {
+    for (const { fd, pid, conversation: said, ...saved } of clients) {
       const backend = pid === undefined ? null : backends!.get(pid)!,
-        client: Client = { ...saved, backend, conversation: saved.conversation?.copy(this.#tell) ?? null }
+        client: Client = { ...saved, backend, conversation: said && Conversation.from(said, this.#tell), waited: null }
       if (backend) backend.onOutput = (output) => this.#send(fd, client, output)
       this.#clients.set(fd, client)
     }

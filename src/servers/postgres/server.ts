@@ -219,8 +219,8 @@ export class PostgresServer implements Surroundings {
     return [...this.#backends.values()].every(({ busy }) => !busy)
   }
 
-  /** The whole state; null while a statement runs or waits, because its stack cannot be copied. */
-  image(): ServerImage | null {
+  /** The whole state; null while a statement runs or waits, because its stack cannot be copied. `isView`: see ServerMemory.image. */
+  image(isView = false): ServerImage | null {
     if (!this.isIdle) return null
     const copied = new Map<Node, Node>(),
       disk = this.disk.image(copied),
@@ -230,7 +230,7 @@ export class PostgresServer implements Surroundings {
       postmaster: this.#postmaster!,
       disk,
       backends,
-      memory: this.memory.image(),
+      memory: this.memory.image(isView),
       nextPid: this.#nextPid,
       first: this.#first!.pid,
       hasNewSettings: this.#hasNewSettings,

@@ -1,5 +1,5 @@
 import { STATEMENT_LENGTH, type DatabaseFact } from '../../contract/database.ts'
-import { fieldsOf, Frames } from './frames.ts'
+import { fieldsOf, Frames, type FramesState } from './frames.ts'
 
 /** A statement whose result has not arrived yet; null: the end of a batch (Sync). */
 interface Asked {
@@ -8,6 +8,21 @@ interface Asked {
   isSimple: boolean
   rows: number | null
   error?: { error: string; code: string }
+}
+
+/** A conversation as plain data. */
+export interface ConversationState {
+  session: number
+  client: string
+  fromClient: FramesState
+  fromServer: FramesState
+  statements: Map<string, string>
+  portals: Map<string, string>
+  asked: (Asked | null)[]
+  settings: Record<string, string>
+  isConnected: boolean
+  last: { error: string; code: string } | null
+  parsed: string
 }
 
 const decoder = new TextDecoder()
@@ -47,18 +62,35 @@ export class Conversation {
     this.#tell = tell
   }
 
-  copy(tell: (fact: DatabaseFact) => void): Conversation {
-    const copy = new Conversation(this.#session, this.#client, tell)
-    copy.#fromClient = this.#fromClient.copy()
-    copy.#fromServer = this.#fromServer.copy()
-    copy.#statements = new Map(this.#statements)
-    copy.#portals = new Map(this.#portals)
-    copy.#asked = structuredClone(this.#asked)
-    copy.#settings = { ...this.#settings }
-    copy.#isConnected = this.#isConnected
-    copy.#last = this.#last
-    copy.#parsed = this.#parsed
-    return copy
+  get state(): ConversationState {
+    return structuredClone({
+      session: this.#session,
+      client: this.#client,
+      fromClient: this.#fromClient.state,
+      fromServer: this.#fromServer.state,
+      statements: this.#statements,
+      portals: this.#portals,
+      asked: this.#asked,
+      settings: this.#settings,
+      isConnected: this.#isConnected,
+      last: this.#last,
+      parsed: this.#parsed,
+    })
+  }
+
+  static from(saved: ConversationState, tell: (fact: DatabaseFact) => void): Conversation {
+    const state = structuredClone(saved)
+    const made = new Conversation(state.session, state.client, tell)
+    made.#fromClient = Frames.from(state.fromClient)
+    made.#fromServer = Frames.from(state.fromServer)
+    made.#statements = state.statements
+    made.#portals = state.portals
+    made.#asked = state.asked
+    made.#settings = state.settings
+    made.#isConnected = state.isConnected
+    made.#last = state.last
+    made.#parsed = state.parsed
+    return made
   }
 
   /** The statement that is being handled now. */

@@ -17,6 +17,7 @@ import { createWorkspace } from '../workspace.ts'
 import { conclude } from './conclude.ts'
 import { KeptSitting, type Finished, type Kept } from './saved-sitting.ts'
 import { Session } from './session.ts'
+import { lazyStorage } from './stored-checkpoint.ts'
 
 /** The candidate's latest sitting of a lesson, or that of today's incident. */
 export interface Seat {
@@ -54,6 +55,11 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
       (kept.record.handedIn !== null || ports.now() - kept.clock.seen > OVER_MIDNIGHT)
     return isOld ? null : kept
   }
+  // If it cannot be removed, it only takes room: no other sitting can use it.
+  const removeCheckpoint = (): void =>
+    void lazyStorage(ports.checkpoints)
+      .remove(storage.name)
+      .catch(() => {})
   return {
     day,
     status() {
@@ -72,6 +78,7 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
       const { record, clock } = kept
       const reached = Math.min(clock.now, lesson.minutes * MINUTE)
       storage.writeRecord({ ...record, handedIn: Math.max(reached, record.commands.at(-1)?.t ?? 0) })
+      removeCheckpoint()
     },
     begin(drawn) {
       const seed = day === undefined ? drawn : seedOfDay(day)
@@ -89,6 +96,7 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
         versions: versionsOf(lesson, ports),
       }
       const replaced = storage.read()
+      removeCheckpoint()
       storage.writeRecord(record)
       if (
         !storage.writeClock({ now: 0, seen: ports.now(), paused: 0, delivered: 0, draft: ports.newId() }) ||

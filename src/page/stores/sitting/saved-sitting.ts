@@ -33,13 +33,13 @@ export interface Finished {
  */
 export class KeptSitting {
   readonly #storage: SittingStorage
-  readonly #name: string
+  readonly name: string
   /** What the browser has refused to store. It is newer than what the storage has. */
   readonly #refused: { record?: SittingRecord | undefined; clock?: Clock | undefined; saved?: string | undefined } = {}
 
   constructor(storage: SittingStorage, name: string) {
     this.#storage = storage
-    this.#name = name
+    this.name = name
   }
 
   read(): Kept | null {
@@ -52,27 +52,27 @@ export class KeptSitting {
     const record = this.#record()
     if (record === undefined || record.handedIn === null) return null
     const draft = this.#clock()?.draft ?? ''
-    const isSaved = (this.#refused.saved ?? this.#storage.read(`${this.#name}:saved`)) === draft
+    const isSaved = (this.#refused.saved ?? this.#storage.read(`${this.name}:saved`)) === draft
     return { isSaved, save: () => this.save(record, draft) }
   }
 
   /** Returns the text of a sitting's file. `draft`, from its clock, says which sitting has been saved. */
   save(record: SittingRecord, draft: string): string {
-    this.#refused.saved = this.#storage.write(`${this.#name}:saved`, draft) ? undefined : draft
+    this.#refused.saved = this.#storage.write(`${this.name}:saved`, draft) ? undefined : draft
     return JSON.stringify(record)
   }
 
   #record(): SittingRecord | undefined {
-    return sittingRecordSchema.safeParse(this.#refused.record ?? this.#storage.read(this.#name)).data
+    return sittingRecordSchema.safeParse(this.#refused.record ?? this.#storage.read(this.name)).data
   }
 
   #clock(): Clock | undefined {
-    return clockSchema.safeParse(this.#refused.clock ?? this.#storage.read(`${this.#name}:clock`)).data
+    return clockSchema.safeParse(this.#refused.clock ?? this.#storage.read(`${this.name}:clock`)).data
   }
 
   /** Returns false if the browser refuses. */
   writeRecord(record: SittingRecord): boolean {
-    this.#refused.record = this.#storage.write(this.#name, record) ? undefined : record
+    this.#refused.record = this.#storage.write(this.name, record) ? undefined : record
     return this.#refused.record === undefined
   }
 
@@ -81,7 +81,7 @@ export class KeptSitting {
    */
   writeClock(clock: Clock): boolean {
     const hasRecord = this.#refused.record === undefined || this.writeRecord(this.#refused.record)
-    this.#refused.clock = hasRecord && this.#storage.write(`${this.#name}:clock`, clock) ? undefined : clock
+    this.#refused.clock = hasRecord && this.#storage.write(`${this.name}:clock`, clock) ? undefined : clock
     return this.#refused.clock === undefined
   }
 }

@@ -11,10 +11,13 @@ import type { Replay } from '../run-request.ts'
 import type { RunState } from '../run-state.ts'
 import { createRun, type RunControl } from '../run.ts'
 import type { WorkspaceStore } from '../workspace.ts'
+import { Checkpoints, type WhyReplayed } from './checkpoints.ts'
 import { deploy, deployedFiles } from './deploy.ts'
 import type { Clock, Kept, KeptSitting } from './saved-sitting.ts'
 import { mailsOf } from './mailbox.ts'
+import { failureNotice, replayNotice } from './replay-notice.ts'
 import type { Phase, SittingState, SittingStore } from './state.ts'
+import { lazyStorage } from './stored-checkpoint.ts'
 
 /** Milliseconds between two saves of the clock. */
 const TICK = 500
@@ -47,6 +50,7 @@ export class Session {
   /** The run's own actions. Those in its store are replaced by guarded ones. */
   readonly #free: Pick<RunState, 'start' | 'stop' | 'send' | 'setPace'>
   readonly #replay: Replay
+  readonly #checkpoints: Checkpoints
   readonly #unsubscribe: (() => void)[]
   #clock: Clock
   #observations: Observations
@@ -56,6 +60,8 @@ export class Session {
   #replaced: readonly LabEvent[] = []
   /** How often in a row the lab has ended by itself, and when it last did. */
   #ends = { count: 0, at: 0 }
+  /** Whether the run replaces one that has ended by itself. */
+  #isRecovering = false
   #cancelTick = (): void => {}
 
   constructor(inputs: Inputs, ports: StorePorts) {
@@ -69,9 +75,18 @@ export class Session {
     this.#clock = clock
     this.#observations = new Observations(plan)
     this.#replay = { files: plan.files, epoch: DEFAULT_EPOCH, commands: [], until: 0, forwardOnly: true }
+    this.#checkpoints = new Checkpoints({
+      storage: lazyStorage(ports.checkpoints),
+      sitting: inputs.storage.name,
+      runtime: ports.runtime,
+      now: ports.now,
+      goal: () => this.#state.goal,
+      onStart: (from) => this.#explainReplay(from),
+      onFailure: (isRefused) => this.store.setState({ notice: failureNotice(isRefused) }),
+    })
     this.run = createRun(
       { lessonId: record.lesson, seed: plan.seed, pace: REAL_TIME, files: () => plan.files, replay: this.#replay },
-      ports,
+      { ...ports, runtime: { ...ports.runtime, start: this.#checkpoints.start } },
     )
     this.#free = { ...this.run.store.getState() }
     this.store = createStore<SittingState>()((set, get) => ({
@@ -84,6 +99,7 @@ export class Session {
       mails: [],
       undeployed: [],
       notice: '',
+      replaying: '',
       result: null,
       line: '',
       pointOfNoReturn: null,
@@ -132,6 +148,7 @@ export class Session {
   dispose(): void {
     this.#tick()
     this.#cancelTick()
+    this.#checkpoints.stop()
     for (const stop of this.#unsubscribe) stop()
     this.run.dispose()
   }
@@ -175,6 +192,7 @@ export class Session {
     const { record, clock } = this.#inputs.storage.read() ?? { record: this.#state.record, clock: this.#clock }
     this.store.setState({ record })
     this.#clock = clock
+    this.#isRecovering = false
     // A sitting that goes on after an update of the site is finished under the new rules, in the new sandbox.
     const { versions } = this.#inputs
     if (record.handedIn === null && JSON.stringify(versions) !== JSON.stringify(record.versions))
@@ -195,9 +213,16 @@ export class Session {
     this.#tick()
   }
 
+  #explainReplay(from: Ns | WhyReplayed): void {
+    const { record, goal } = this.#state
+    const isOver = from === 'none' && record.hash !== ''
+    this.store.setState({ replaying: replayNotice(this.#isRecovering ? 'ended' : isOver ? 'over' : from, goal) })
+  }
+
   #leave(): void {
     this.#cancelTick()
-    this.store.setState({ phase: 'elsewhere' })
+    this.#checkpoints.stop()
+    this.store.setState({ phase: 'elsewhere', replaying: '' })
     void this.#free.stop()
   }
 
@@ -208,7 +233,7 @@ export class Session {
   }
 
   #enter(phase: Phase): void {
-    this.store.setState({ phase })
+    this.store.setState({ phase, ...(phase === 'running' ? { replaying: '' } : {}) })
     this.#steer()
   }
 
@@ -221,12 +246,21 @@ export class Session {
     if (!this.#isActive) return
     const { status, events } = this.run.store.getState()
     if (events === this.#replaced && events.length > 0) return
+    const isBroken = this.#isBrokenByCheckpoint(events)
     this.#readLog()
-    if (status === 'ended') this.#recover()
+    if (isBroken) this.#replayAll(Math.max(this.#now, this.#clock.now))
+    else if (status === 'ended') this.#recover()
     else if (status === 'failed') this.store.setState({ phase: 'stuck' })
     else this.#steer()
     // Timers of a tab in the background are slow, but the lab's news are not.
     if (this.#ports.now() - this.#clock.seen >= TICK) this.#tick()
+  }
+
+  /** If an interpreter fails in a resumed run, only a replay can tell whether the checkpoint is to blame. */
+  #isBrokenByCheckpoint(events: readonly LabEvent[]): boolean {
+    const { restored } = this.#checkpoints
+    const news = restored > 0 ? events.slice(Math.max(restored, this.#read)) : []
+    return news.some((event) => event.kind === 'problem' && event.code === 'interpreter')
   }
 
   #readLog(): void {
@@ -300,14 +334,15 @@ export class Session {
 
   async #end(): Promise<void> {
     this.#cancelTick()
-    this.store.setState({ phase: 'over' })
+    this.#checkpoints.discard()
+    this.store.setState({ phase: 'over', replaying: '' })
     await this.#free.stop()
     await this.#inputs.onEnd(this.#observations)
   }
 
   /**
-   * The lab has ended by itself. The first time may be the machine's fault. If it happens again, the candidate's last
-   * change of code is taken back.
+   * The lab has ended by itself. The first time may be the fault of the machine or of a checkpoint. If it happens
+   * again, the candidate's last change of code is taken back.
    */
   #recover(): void {
     const goal = Math.max(this.#now, this.#clock.now)
@@ -323,6 +358,12 @@ export class Session {
         notice: `Your last change stopped the whole lab, so it was taken back: ${this.run.store.getState().summary?.detail ?? ''}`,
       })
     }
+    this.#replayAll(goal)
+  }
+
+  #replayAll(goal: Ns): void {
+    this.#checkpoints.discard()
+    this.#isRecovering = true
     this.#start(goal)
   }
 
@@ -356,5 +397,7 @@ export class Session {
     })
     this.#cancelTick = this.#ports.timers.after(TICK, () => this.#tick())
     if (lost > 0) this.#hurry(this.#clock.now)
+    else if (phase !== 'hands-off')
+      this.#checkpoints.offer(this.#now, phase === 'catching-up', () => this.run.store.getState().events)
   }
 }

@@ -33,6 +33,8 @@ export interface SittingState {
   undeployed: readonly string[]
   /** Something that the candidate has to know now; '' if there is nothing. */
   notice: string
+  /** Why the lab needs long to reach the goal after the sitting was reopened; '' if it does not. */
+  replaying: string
   result: SittingResult | null
   /** The result of the incident of the day, to share. */
   line: string

@@ -51,11 +51,11 @@ export function SittingClock() {
   )
 }
 
-function wordsOf({ phase, now, goal }: SittingState): string {
+function wordsOf({ phase, now, goal, replaying }: SittingState): string {
   const share = `${Math.min(99, Math.floor((100 * now) / Math.max(1, goal)))} %`
   switch (phase) {
     case 'catching-up':
-      return now === 0 ? 'starting the lab…' : `skipping ahead: ${share}`
+      return now === 0 ? 'starting the lab…' : `${replaying === '' ? 'skipping ahead' : 'replaying'}: ${share}`
     case 'hands-off':
       return `the platform runs without you: ${share}`
     case 'over':

@@ -17,6 +17,7 @@ export function SittingPane() {
   const hasReport = useSitting(({ plan }) => plan.rules.report)
   const result = useSitting((state) => state.result)
   const notice = useSitting((state) => state.notice)
+  const replaying = useSitting((state) => state.replaying)
   const dismiss = useSitting((state) => state.dismiss)
   const [before, setBefore] = useState<Tab>('mails')
   const [after, setAfter] = useState<Tab>('result')
@@ -28,6 +29,7 @@ export function SittingPane() {
   return (
     <section className={styles.pane} aria-label="Sitting" tabIndex={-1} {...{ [PANE]: 'prose' }}>
       {!result && <SittingClock />}
+      {replaying !== '' && <Notice meaning="degraded" title={replaying} />}
       {notice !== '' && (
         <Notice
           meaning="degraded"

@@ -1,0 +1,68 @@
+import { hashWords, type WordHash } from '../lib/hash-words.ts'
+import { RARE_ARCHIVES, type RareArchive } from './image.ts'
+import type { Machine } from './machine.ts'
+import { changedRuns, writeMemory, type MemoryImage } from './memory-image.ts'
+import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
+import { tablePlaces } from './restore-snapshot.ts'
+import { loadFiles, saveFiles, type SavedFiles } from './saved-files.ts'
+
+/** An interpreter as plain data, for another engine (SPEC C5). */
+export interface SavedInterpreter {
+  /** The hash of the image from which it started. A browser may have made its own. */
+  image: string
+  size: number
+  /** The memory that differs from the image. */
+  changed: [offset: number, bytes: Uint8Array][]
+  /** The lengths of its tables of JavaScript values and of functions. */
+  references: number
+  functions: number
+  /** The archives from which it may go on importing. */
+  rare: RareArchive[]
+  files: SavedFiles
+}
+
+const NO_IMAGE: MemoryImage = { size: 0, tablePlaces: 0, head: new Uint8Array(), runs: [] }
+
+/** The result has views of the live memory, so it is valid only until the interpreter runs again. */
+export function saveInterpreter({ instance: { module, image }, memory }: Machine): SavedInterpreter {
+  const heap = module.HEAPU8
+  return {
+    image: hashOf(memory ?? NO_IMAGE),
+    size: heap.length,
+    changed: changedRuns(memory ?? NO_IMAGE, heap).map(({ begin, end }) => [begin, heap.subarray(begin, end)]),
+    references: proxyTableLength(module),
+    functions: tablePlaces(module),
+    rare: RARE_ARCHIVES.filter((archive) => image.rare[archive] !== null),
+    files: saveFiles(module.FS),
+  }
+}
+
+/** Fetches what the interpreter had fetched. */
+export async function prepareFor({ instance: { image } }: Machine, { rare }: SavedInterpreter): Promise<void> {
+  await image.rest
+  await Promise.all(rare.filter((archive) => image.rare[archive] === null).map((archive) => image.fetchRare(archive)))
+}
+
+/** Throws if the machine cannot take the state. */
+export function loadInterpreter({ instance: { module }, memory }: Machine, saved: SavedInterpreter): void {
+  if (saved.image !== hashOf(memory ?? NO_IMAGE)) throw new Error('the interpreter started from another image')
+  if (saved.functions > tablePlaces(module)) throw new Error('the interpreter has linked further code')
+  growProxyTable(module, saved.references)
+  if (saved.size > module.HEAPU8.length) module.growMemory(saved.size)
+  const heap = module.HEAPU8
+  writeMemory(memory ?? NO_IMAGE, heap)
+  for (const [offset, bytes] of saved.changed) heap.set(bytes, offset)
+  loadFiles(module.FS, saved.files)
+}
+
+const hashes = new WeakMap<MemoryImage, string>()
+
+function hashOf(image: MemoryImage): string {
+  const known = hashes.get(image)
+  if (known !== undefined) return known
+  let hash: WordHash = [image.size, image.tablePlaces]
+  for (const { begin, bytes } of image.runs)
+    hash = hashWords(new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length >> 2), [hash[0] ^ begin, hash[1]])
+  hashes.set(image, hash.join())
+  return hash.join()
+}

@@ -1,0 +1,57 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import type { TimedCommand } from '../../../contract/commands.ts'
+import type { RunRequest } from '../../../contract/run.ts'
+import { canonicalJson } from '../../../kernel/index.ts'
+import { toHex } from '../../../lib/bytes.ts'
+import { hashWords } from '../../../lib/hash-words.ts'
+import { wordsOf } from './blocks.ts'
+import { encode, type Extent } from './plain-data.ts'
+
+/** The first part of a checkpoint, as JSON: which run it belongs to, and where the rest is. */
+export interface Root {
+  /** A digest of the request without its commands. */
+  start: string
+  /** The commands so far. Each has the digests under which a request may name it. */
+  commands: string[][]
+  now: number
+  steps: number
+  kernel: Extent
+  processes: (Extent | null)[]
+}
+
+const digest = (text: string): string => toHex(sha256(new TextEncoder().encode(text)))
+
+export const startOf = ({ files, lab, seed, epoch, limits }: RunRequest): string =>
+  digest(encode([files, lab, seed, epoch, limits], (bytes) => [bytes.length, ...hashWords(wordsOf(bytes))]))
+
+const digests = new WeakMap<TimedCommand, string>()
+function digestOf(timed: TimedCommand): string {
+  const known = digests.get(timed) ?? digest(canonicalJson([timed.t, timed.step, timed.command]))
+  digests.set(timed, known)
+  return known
+}
+
+/**
+ * A scripted command asks for the end of its instant, and is recorded with the step at which that came. Both forms
+ * replay alike.
+ */
+export function namesOf(recorded: readonly TimedCommand[], { commands }: RunRequest): string[][] {
+  return recorded.map((one) => [
+    digestOf(one),
+    ...commands
+      .filter(({ t, command }) => t === one.t && canonicalJson(command) === canonicalJson(one.command))
+      .map(digestOf),
+  ])
+}
+
+/** Whether a replay of the request would pass through the checkpoint. */
+export function isOnTheWay(root: Root, request: RunRequest): boolean {
+  const { commands } = request
+  const next = commands[root.commands.length]
+  const isMissed = next !== undefined && (next.t < root.now || (next.t === root.now && next.step < root.steps))
+  return (
+    !isMissed &&
+    root.commands.every((names, i) => commands[i] !== undefined && names.includes(digestOf(commands[i]))) &&
+    root.start === startOf(request)
+  )
+}
