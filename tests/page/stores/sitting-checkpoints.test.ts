@@ -51,9 +51,8 @@ function candidate() {
         return {
           ...run,
           async save(keep, isFirst) {
-            const saved = { build: '', now, events, parts: [afresh.push(isFirst)] }
-            await keep(afresh.length, new Blob(['opaque']))
-            return saved
+            await keep(afresh.push(isFirst), new Blob(['opaque']))
+            return { build: '', now, events, parts: [afresh.length] }
           },
         }
       },
@@ -68,11 +67,14 @@ function candidate() {
     const stores = await seat.open()
     const started = (runs: number) => vi.waitFor(() => expect(fake.runs[runs - 1]?.paces).not.toHaveLength(0))
     await started(1)
-    const runTo = (seconds: number, isPaused = false): void => {
+    const moveTo = (seconds: number, isPaused = false): void => {
       now = seconds * SECOND
       events++
       fake.last().emit({ kind: 'stdout', t: now, process: 'outside', text: LINE })
       fake.last().clock(now, isPaused ? { mode: 'paused' } : { mode: 'paced', speed: 1 })
+    }
+    const runTo = (seconds: number, isPaused = false): void => {
+      moveTo(seconds, isPaused)
       timers.pass(500)
     }
     const saveAt = async (seconds: number): Promise<void> => {
@@ -82,7 +84,7 @@ function candidate() {
     }
     const state = () => stores.sitting!.getState()
     const times = () => stores.run.getState().events.map(({ t }) => t / SECOND)
-    return { ...stores, seat, fake, given, afresh, started, runTo, saveAt, state, times, kill: end }
+    return { ...stores, seat, fake, given, afresh, started, moveTo, runTo, saveAt, state, times, kill: end }
   }
   return { tab, stored, browser }
 }
@@ -145,6 +147,17 @@ it.each<[string, (who: Closed) => unknown, Refusal | null, string]>([
   expect(second.state().replaying).toContain(words)
   await second.saveAt(250)
   expect([second.state().phase, second.state().replaying, who.stored.parts.size]).toEqual(['running', '', 2])
+})
+
+it('[Z13] a tab that is killed right after a checkpoint has stored a clock that reaches it', async () => {
+  const { tab, stored } = candidate()
+  const first = await tab()
+  first.runTo(20)
+  // The lab goes on until it can be saved, and the page's next tick never comes.
+  first.moveTo(21)
+  await vi.waitFor(() => expect(stored.commits).toBe(1))
+  first.kill()
+  expect((await tab()).given[0]?.saved.now).toBe(21 * SECOND)
 })
 
 it('[Z13] says so if the last checkpoint is old', async () => {

@@ -75,8 +75,16 @@ export class Session {
     this.#clock = clock
     this.#observations = new Observations(plan)
     this.#replay = { files: plan.files, epoch: DEFAULT_EPOCH, commands: [], until: 0, forwardOnly: true }
+    const storage = lazyStorage(ports.checkpoints)
     this.#checkpoints = new Checkpoints({
-      storage: lazyStorage(ports.checkpoints),
+      storage: {
+        ...storage,
+        // The clock is stored first, because a checkpoint that is ahead of it would be refused.
+        commit: (...given) => {
+          this.#tick()
+          return storage.commit(...given)
+        },
+      },
       sitting: inputs.storage.name,
       runtime: ports.runtime,
       now: ports.now,
