@@ -1,33 +1,55 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { buildPageForAnyCourse } from './build.ts'
+import { CONTENTS, type Contents, type Part } from '../src/cli/installed/packed/contents.ts'
 import { listFiles, megabytes } from '../src/cli/system/files.ts'
+import { CACHE, ROOT } from '../src/cli/system/paths.ts'
+import { buildPageForAnyCourse } from './build.ts'
 import { pack } from './host/pack.ts'
 import { commitPackage } from './package/branch.ts'
+import { QUICKEST, SMALLEST } from './package/compress.ts'
 import { makePackage, PACKAGE } from './package/make.ts'
-import { packFirst } from '../src/cli/site/pack-image.ts'
-import { CACHE, IMAGE, ROOT } from '../src/cli/system/paths.ts'
 import { orExplain } from './setup.ts'
 
-/** `npm run package`: makes the installable `faultline`, as a tarball or as a branch of this repository. */
+const readJson = <T>(name: string): T => JSON.parse(fs.readFileSync(path.join(PACKAGE, name), 'utf8')) as T
+
+function sizes(): string {
+  const installed = listFiles(PACKAGE).reduce((sum, name) => sum + fs.statSync(path.join(PACKAGE, name)).size, 0)
+  const of = (part: Part): string =>
+    megabytes(readJson<Contents>(CONTENTS)[part].reduce((sum, file) => sum + file.size, 0))
+  return (
+    `${megabytes(installed)} installed, without Node.\n` +
+    `At first use, it unpacks ${of('sandbox')} for the sandbox and ${of('page')} for the page into the user's cache.`
+  )
+}
+
+/**
+ * `npm run package`: makes the installable `faultline`, as a tarball or as a branch of this repository. --from-clone is for
+ * tools/prepare.mjs: it compresses the package quickly, and leaves it in its folder.
+ */
 if (import.meta.main) {
   await orExplain('The package', async () => {
     const {
-      values: { out, branch },
-    } = parseArgs({ options: { out: { type: 'string', default: CACHE }, branch: { type: 'string' } } })
+      out,
+      branch,
+      'from-clone': isFromClone,
+    } = parseArgs({
+      options: {
+        out: { type: 'string', default: CACHE },
+        branch: { type: 'string' },
+        'from-clone': { type: 'boolean' },
+      },
+    }).values
     const page = await buildPageForAnyCourse()
-    await makePackage(PACKAGE, { page, packed: await packFirst(IMAGE) })
-    const size = listFiles(PACKAGE).reduce((sum, name) => sum + fs.statSync(path.join(PACKAGE, name)).size, 0)
+    await makePackage(PACKAGE, { page, compression: isFromClone ? QUICKEST : SMALLEST })
+    if (isFromClone) return
     if (branch === undefined) {
       const file = pack(PACKAGE, path.resolve(out))
-      console.log(`${file}: ${megabytes(fs.statSync(file).size)} to download, ${megabytes(size)} unpacked`)
+      console.log(`${file}: ${megabytes(fs.statSync(file).size)} to download, ${sizes()}`)
     } else {
-      const { version } = JSON.parse(fs.readFileSync(path.join(PACKAGE, 'package.json'), 'utf8')) as { version: string }
+      const { version } = readJson<{ version: string }>('package.json')
       commitPackage(PACKAGE, { repository: ROOT, branch, message: `faultline ${version}` })
-      console.log(
-        `The branch ${branch} holds the package, ${megabytes(size)}. Push it: git push --force origin ${branch}`,
-      )
+      console.log(`The branch ${branch} holds the package: ${sizes()}\nPush it: git push --force origin ${branch}`)
     }
   })
 }

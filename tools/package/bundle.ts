@@ -22,7 +22,12 @@ const INSTEAD = {
 }
 
 export const bundleCommand = (folder: string): Promise<void> =>
-  bundlePrograms(folder, { entries: ENTRIES, instead: INSTEAD, target: 'node24', plugins: [addresses()] })
+  bundlePrograms(folder, {
+    entries: { ...ENTRIES, main: 'src/cli/installed/main.ts' },
+    instead: INSTEAD,
+    target: 'node24',
+    plugins: [addresses()],
+  })
 
 /** Matches the address of a program, or a module's own address. */
 const ADDRESS = /new URL\('(?<program>\.[^']+\.ts)', import\.meta\.url\)|import\.meta\.(?:url|main)\b/g

@@ -3,9 +3,9 @@ import path from 'node:path'
 import { sourceDigest } from '../../src/cli/versions.ts'
 import { replaceFolder } from '../../src/cli/system/files.ts'
 import { copyImage, copyPages } from '../host/package.ts'
-import type { Packed } from '../../src/cli/site/pack-image.ts'
 import { CACHE, PYODIDE, ROOT } from '../../src/cli/system/paths.ts'
 import { bundleCommand } from './bundle.ts'
+import { compressPackage, type Compression } from './compress.ts'
 
 /** Makes the package faultline: the command with all its libraries, the sandbox image and the page. */
 export const PACKAGE = path.join(CACHE, 'faultline')
@@ -28,8 +28,6 @@ const READ = [
   'LICENSE',
 ]
 const PASSED_OVER = /__pycache__|\.pyc$|node_modules|^docs\/(images|spec|decisions)$/
-/** Files in addition to the image, for compiling the packages that projects ask for. */
-const OF_COMPILER = ['python_stdlib.zip', 'pyodide-lock.json']
 
 const packageJson = () => {
   const { name, version, description, license, optionalDependencies } = JSON.parse(
@@ -49,13 +47,10 @@ const packageJson = () => {
   }
 }
 
-/**
- * Parts that were built before. `packed`: the file that a first visit to a course's site waits for. Without it,
- * visitors fetch more.
- */
 export interface Parts {
+  /** The folder of the finished page. */
   page: string
-  packed?: Packed
+  compression: Compression
 }
 
 /** Without `parts`, only commands that read and write files work. */
@@ -69,20 +64,23 @@ export async function makePackage(folder = PACKAGE, parts: Parts | null = null):
   fs.chmodSync(path.join(next, 'bin/faultline.mjs'), 0o755)
   fs.writeFileSync(path.join(next, 'package.json'), `${JSON.stringify(packageJson(), null, 2)}\n`)
   if (parts) {
-    const { page, packed } = parts
-    const image = path.join(next, 'public', 'sandbox')
-    copyImage(image)
-    for (const name of OF_COMPILER) fs.copyFileSync(path.join(PYODIDE, name), path.join(image, name))
+    addImage(next)
     copyPages(path.join(next, 'pages'))
-    copy(page, path.join(next, 'site'))
-    if (packed) {
-      const first = path.join(next, 'first')
-      copy(packed.kept, path.join(first, packed.first.path))
-      fs.writeFileSync(path.join(first, 'first.json'), JSON.stringify(packed.first))
-    }
+    copy(parts.page, path.join(next, 'site'))
+    await compressPackage(next, parts.compression)
   }
   replaceFolder(next, folder)
   return folder
+}
+
+/** Adds the sandbox image to a package's folder, uncompressed. */
+export function addImage(folder: string): void {
+  const image = path.join(folder, 'public', 'sandbox')
+  copyImage(image)
+  // The compiler of a project's own packages needs these. The image's standard library serves it as well as Pyodide's,
+  // and a second name costs nothing in an archive.
+  fs.copyFileSync(path.join(PYODIDE, 'pyodide-lock.json'), path.join(image, 'pyodide-lock.json'))
+  fs.copyFileSync(path.join(image, 'stdlib.zip'), path.join(image, 'python_stdlib.zip'))
 }
 
 function copy(from: string, to: string): void {

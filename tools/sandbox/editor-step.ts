@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { strToU8, unzipSync, zipSync, type Zippable } from 'fflate'
+import { strToU8, unzipSync } from 'fflate'
+import { zipSources } from '../../src/cli/site/split-sources.ts'
 import { hashFolder, listFiles, megabytes, sha256File, writeAtomic } from '../../src/cli/system/files.ts'
 import { fetchNpmPackage } from '../../src/cli/system/npm-package.ts'
 import { EDITOR, LOCK, ROOT } from '../../src/cli/system/paths.ts'
@@ -89,14 +90,10 @@ class Session:
 `,
 }
 
-const MTIME = new Date(1980, 0, 1)
-
 /** Returns the sandbox's packages as sources and stubs, and the stubs of the standard library. */
 function sourcesOf(wheels: readonly LockedWheel[], typeshed: Readonly<Record<string, string>>): Uint8Array {
-  const entries: Zippable = {}
-  const add = (name: string, content: Uint8Array) => {
-    entries[name] = [content, { mtime: MTIME }]
-  }
+  const entries = new Map<string, Uint8Array>()
+  const add = (name: string, content: Uint8Array) => entries.set(name, content)
   for (const wheel of wheels) {
     const files = unzipSync(fs.readFileSync(wheelPath(wheel)), { filter: ({ name }) => isSource(name) })
     for (const [name, content] of Object.entries(files)) add(`site-packages/${name}`, content)
@@ -115,7 +112,7 @@ function sourcesOf(wheels: readonly LockedWheel[], typeshed: Readonly<Record<str
     if (stubsFor === undefined || names.has(stubsFor.toLowerCase().replaceAll(/[-_.]+/g, '-')))
       add(file.slice(1), strToU8(text))
   }
-  return zipSync(entries)
+  return zipSources([...entries])
 }
 
 /** `py.typed` means that a package's annotations are reliable. */

@@ -13,3 +13,4 @@ export const PACKAGES: string | null = null
 export const KEPT = Object.fromEntries(
   ['swagger-ui-bundle.js', 'swagger-ui.css', 'redoc.standalone.js'].map((name) => [name, at(`pages/${name}`)]),
 )
+export const LOCATING = {}

@@ -1,19 +1,13 @@
-import os from 'node:os'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { ROOT, UNPACKED_VARIABLE } from './home.ts'
 
-/** Replaces src/cli/system/paths.ts in the installed command, which writes nothing into its own folder. */
-export const ROOT = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..', '..', '..')
+/** Replaces src/cli/system/paths.ts in the installed command. */
+export { CACHE, ROOT } from './home.ts'
 
-const cacheOfUser = (): string =>
-  process.env['XDG_CACHE_HOME'] ||
-  (process.platform === 'win32' ? process.env['LOCALAPPDATA'] : undefined) ||
-  path.join(os.homedir(), '.cache')
-export const CACHE = path.join(cacheOfUser(), 'faultline')
+/** The folder into which main.ts has unpacked the sandbox. */
+export const UNPACKED = process.env[UNPACKED_VARIABLE] ?? ROOT
 
-export const IMAGE = path.join(ROOT, 'public', 'sandbox')
+export const IMAGE = path.join(UNPACKED, 'public', 'sandbox')
 /** The image, including files that only its compiler needs. */
 export const PYODIDE = IMAGE
 export const LOCK = path.join(ROOT, 'python', 'requirements.lock')
-/** The finished page. */
-export const DIST = path.join(ROOT, 'site')

@@ -1,4 +1,4 @@
-import { COMPILED, IMAGE, PROGRAM } from './places.ts'
+import { COMPILED, IMAGE, LOCATING, PROGRAM } from './places.ts'
 
 /** Heap size (MB) for everything outside Python: the log, the brokers' messages. */
 export const HEAP = 2048
@@ -37,4 +37,4 @@ export const FLAGS = [
  * Passes none of the command's own environment, which may hold the user's secrets. Sets Node's compile cache from the
  * start, because a single uncached file would load Node's TypeScript compiler.
  */
-export const ENVIRONMENT = COMPILED === null ? {} : { NODE_COMPILE_CACHE: COMPILED }
+export const ENVIRONMENT = { ...LOCATING, ...(COMPILED === null ? {} : { NODE_COMPILE_CACHE: COMPILED }) }

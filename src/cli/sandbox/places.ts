@@ -27,3 +27,6 @@ export const KEPT = {
   'swagger-ui.css': at('node_modules/swagger-ui-dist/swagger-ui.css'),
   'redoc.standalone.js': at('.cache/redoc/redoc.standalone.js'),
 }
+
+/** The environment variables that the sandbox's process needs to find these places. */
+export const LOCATING: Record<string, string> = {}

@@ -1,19 +1,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { strToU8, unzipSync, zipSync } from 'fflate'
+import { strToU8 } from 'fflate'
 import { leftOutMessage, type EditorManifest, type SiteFile } from '../../lib/site-file.ts'
 import { sha256, writeAtomic } from '../system/files.ts'
-import { FURTHER_LIBRARIES, FURTHER_SOURCES, partOf } from './optional-parts.ts'
+import { FURTHER_SOURCES, partOf } from './optional-parts.ts'
 import type { Packing } from './packing.ts'
+import { SOURCES, splitSources, storedZip, type Entry } from './split-sources.ts'
 import { storeAs, storeGzipped } from './store-file.ts'
 
-const SOURCES = 'sources.zip'
 const RUFF = 'ruff_wasm_bg.wasm'
-const PACKAGES = 'site-packages/'
-/** fflate writes local time. A fixed local date gives the same bytes on every machine. */
-const MTIME = new Date(1980, 0, 1)
-
-type Entry = [name: string, content: Uint8Array]
 
 /** Writes the editor's large files into a site's folder editor/, each once. */
 export async function packEditor(editor: string, folder: string, packing: Packing): Promise<void> {
@@ -27,7 +22,7 @@ export async function packEditor(editor: string, folder: string, packing: Packin
   const archives: (SiteFile | Promise<SiteFile>)[] = []
   if (target === 'platform') {
     // Compressed as a whole, the sources are half the size. The editor then holds them uncompressed.
-    const { common, further } = split(sources!)
+    const { common, further } = splitSources(sources!)
     const part = partOf(FURTHER_SOURCES, leftOut)
     archives.push(
       store(SOURCES, storedZip(common)),
@@ -51,17 +46,6 @@ const describe = (name: string, bytes: Uint8Array): SiteFile => ({
   sha256: sha256(bytes),
 })
 
-/** The names of the further libraries are relative to site-packages. */
-function split(sources: Uint8Array): { common: Entry[]; further: Entry[] } {
-  const entries = Object.entries(unzipSync(sources))
-  const isFurther = ([name]: Entry): boolean =>
-    name.startsWith(PACKAGES) && FURTHER_LIBRARIES.includes(name.split('/')[1]!)
-  return {
-    common: entries.filter((entry) => !isFurther(entry)),
-    further: entries.filter(isFurther).map(([name, content]) => [name.slice(PACKAGES.length), content]),
-  }
-}
-
 /**
  * Stores a stub for each module that accepts any name, so that the editor marks no correct import as a mistake. Its
  * documentation says why there is no more.
@@ -74,6 +58,3 @@ function storeStandIns(modules: readonly Entry[], reason: string, folder: string
   const archive = storedZip(names.map((name) => [name, stub]))
   return storeGzipped(archive, folder, describe('stand-ins.zip', archive))
 }
-
-const storedZip = (entries: readonly Entry[]): Uint8Array =>
-  zipSync(Object.fromEntries(entries), { level: 0, mtime: MTIME })

@@ -7,14 +7,14 @@ import { listFiles, sha256File, writeAtomic } from '../system/files.ts'
 import { partOf } from './optional-parts.ts'
 import type { Packing } from './packing.ts'
 import { storeAs, storeGzipped } from './store-file.ts'
-import { encodeXz, type XzJob, type XzSource } from './xz.ts'
+import type { XzJob, XzSource } from './xz.ts'
 
 /**
  * The parts that a first visit waits for, in one file: the engine, its libraries and the memory snapshot, in the order
  * in which they are needed. The snapshot repeats much of the parts before it (a library's code, the engine's own data),
  * so together they are a fifth smaller than separately.
  */
-export const FIRST = 'first.xz'
+const FIRST = 'first.xz'
 
 const manifestOf = (image: string): ImageManifest =>
   JSON.parse(fs.readFileSync(path.join(image, 'manifest.json'), 'utf8')) as ImageManifest
@@ -76,18 +76,6 @@ function firstJob(image: string): XzJob {
     return bytes
   })
   return { name: FIRST, bytes: Buffer.concat(parts), isMemory: true }
-}
-
-/** The packed file, and its entry for the manifest. */
-export interface Packed {
-  kept: string
-  first: PackedFiles
-}
-
-/** Packs the files that a first visit waits for, unless that has already been done. */
-export async function packFirst(image: string): Promise<Packed> {
-  const kept = await encodeXz(firstJob(image))
-  return { kept, first: describeFirst(kept, manifestOf(image)) }
 }
 
 function describeFirst(packed: string, manifest: ImageManifest): PackedFiles {

@@ -4,11 +4,13 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { listFiles } from '../../../src/cli/system/files.ts'
 import { buildPageForAnyCourse } from '../../../tools/build.ts'
 import { pack } from '../../../tools/host/pack.ts'
 import { commitPackage } from '../../../tools/package/branch.ts'
 import { makePackage } from '../../../tools/package/make.ts'
 import { wheel } from '../wheels.ts'
+import { commitAll, install, shellWith, teachCourse } from './user.ts'
 
 const temp = mkdtempSync(path.join(tmpdir(), 'faultline-install-'))
 afterAll(() => rmSync(temp, { recursive: true, force: true }))
@@ -25,68 +27,47 @@ const env: NodeJS.ProcessEnv = {
   npm_config_audit: 'false',
 }
 
-function run(
-  cwd: string,
-  command: string,
-  ...args: string[]
-): { status: number | null; stdout: string; stderr: string } {
-  const { status, stdout, stderr } = spawnSync(command, args, { cwd, env, encoding: 'utf8' })
-  return { status, stdout, stderr }
-}
+const run = shellWith(env)
 
-/** Installs one package with npm into an empty folder. */
-function installed(name: string, what: string): string {
-  const folder = path.join(temp, name)
-  mkdirSync(folder)
-  expect(run(folder, 'npm', 'init', '--yes')).toMatchObject({ status: 0 })
-  const { status, stderr } = run(folder, 'npm', 'install', what)
-  expect([status, stderr]).toEqual([0, expect.not.stringContaining('ERR')])
-  return folder
-}
-
-describe('a course in a repository of its own', () => {
+describe('the package file', () => {
   let folder = ''
-  const faultline = (...args: string[]) => run(path.join(folder, 'course'), 'npx', 'faultline', ...args)
-  const lesson = 'lessons/01-rest-apis/01-hello'
 
   beforeAll(async () => {
-    folder = installed(
-      'from-package',
-      pack(await makePackage(path.join(temp, 'whole'), { page: await buildPageForAnyCourse() }), temp),
-    )
-    expect(run(folder, 'npx', 'faultline', 'new', 'course', 'course', 'REST APIs')).toMatchObject({
-      status: 0,
-      stderr: '',
-    })
-  }, 300_000)
+    // The real package's archives, at levels that take seconds instead of minutes.
+    const parts = { page: await buildPageForAnyCourse(), compression: { xz: 0, zstd: 1 } }
+    const file = pack(await makePackage(path.join(temp, 'whole'), parts), temp)
+    folder = install(run, path.join(temp, 'from-package'), file)
+  }, 600_000)
 
-  it('[G11] is proved, run, graded and published with the package alone', { timeout: 240_000 }, async () => {
-    const course = path.join(folder, 'course')
-    writeFileSync(
-      path.join(course, lesson, 'world.ts'),
-      `import { delay, http, HttpResponse } from 'faultline/world'
-export const handlers = [http.get('http://outside.example/', async () => { await delay(300); return HttpResponse.json({}) })]
-`,
-    )
-    const checked = faultline('check')
-    expect(checked, checked.stdout).toMatchObject({
+  it('[G27] unpacks nothing for its help', () => {
+    expect(run(folder, 'npx', 'faultline', 'grade', '--help')).toMatchObject({ status: 0, stderr: '' })
+    expect(existsSync(path.join(temp, 'cache/faultline/unpacked'))).toBe(false)
+  }, 60_000)
+
+  it('[G11] is enough to write, check, grade and publish a course', { timeout: 480_000 }, () => {
+    teachCourse(run, folder)
+    // No xz was made here, so no Python was needed.
+    expect(existsSync(path.join(folder, 'course/site/sandbox/first.xz'))).toBe(true)
+    expect(listFiles(path.join(temp, 'cache')).filter((name) => name.endsWith('.xz'))).toEqual([])
+  })
+
+  it('[D10] has the course, which no command changes', { timeout: 240_000 }, () => {
+    const faultline = (cwd: string, ...args: string[]) => run(path.join(folder, cwd), 'npx', 'faultline', ...args)
+    expect(faultline('.', 'new', 'mutant', 'faultline/timeouts', 'x')).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('is in the installed package'),
+    })
+    expect(faultline('.', 'new', 'course', 'chosen', 'Chosen', '--from', 'faultline/resilience').status).toBe(0)
+    expect(faultline('chosen', 'build', '--no-solutions').stdout).toContain('Chosen, 7 lessons')
+  })
+
+  it('[G27] runs a lab for a user who has no cache folder', { timeout: 120_000 }, () => {
+    const homeless = shellWith({ ...env, XDG_CACHE_HOME: path.join(folder, 'package.json'), TMPDIR: temp })
+    const project = 'node_modules/faultline/sandbox-templates/fastapi-service'
+    expect(homeless(folder, 'npx', 'faultline', 'run', project, '--for', '1s', '--json')).toMatchObject({
       status: 0,
       stderr: '',
-      stdout: expect.stringContaining('1 lesson, 3 variants'),
     })
-    expect(
-      faultline('run', '../node_modules/faultline/sandbox-templates/fastapi-service', '--for', '1s', '--json'),
-    ).toMatchObject({ status: 0, stderr: '' })
-    mkdirSync(path.join(course, 'submissions/anna'), { recursive: true })
-    writeFileSync(path.join(course, 'submissions/anna/main.py'), 'print()\n')
-    expect(faultline('grade', 'submissions', '--lesson', lesson, '--out', 'results')).toMatchObject({ status: 0 })
-    expect(existsSync(path.join(course, 'results/index.html'))).toBe(true)
-    expect(faultline('build')).toMatchObject({
-      status: 0,
-      stdout: expect.stringContaining('REST APIs, 1 lesson: site'),
-    })
-    for (const name of ['index.html', 'sandbox/site.zip.gz', 'sandbox/worker.js', 'editor/ruff.js', 'host/files.json'])
-      expect(existsSync(path.join(course, 'site', name)), name).toBe(true)
   })
 
   it('[G11] fetches Python packages that a project asks for', { timeout: 120_000 }, () => {
@@ -109,7 +90,8 @@ export const handlers = [http.get('http://outside.example/', async () => { await
   })
 
   it('[G11] has the page with its sandbox', { timeout: 60_000 }, async () => {
-    const opened = spawn('npx', ['faultline', 'open', '.', '--no-browser', '--port', '0'], {
+    mkdirSync(path.join(folder, 'opened'))
+    const opened = spawn('npx', ['faultline', 'open', 'opened', '--no-browser', '--port', '0'], {
       cwd: folder,
       env,
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -137,20 +119,13 @@ it('[G11] is installed from the address of a git repository whose branch holds i
   const repository = path.join(temp, 'repository')
   mkdirSync(repository)
   writeFileSync(path.join(repository, '.gitignore'), 'dist/\n')
-  for (const args of [
-    ['init', '--initial-branch=main'],
-    ['config', 'user.email', 'a@b.example'],
-    ['config', 'user.name', 'A'],
-    ['add', '.'],
-    ['commit', '-m', 'First'],
-  ])
-    expect(run(repository, 'git', ...args)).toMatchObject({ status: 0 })
+  commitAll(run, repository)
   const folder = await makePackage(path.join(temp, 'small'))
   expect(() => commitPackage(folder, { repository, branch: 'main', message: 'x' })).toThrow('main is checked out here')
   commitPackage(folder, { repository, branch: 'package', message: 'faultline' })
   expect(run(repository, 'git', 'status', '--porcelain').stdout).toBe('')
 
-  const there = installed('from-git', `git+${pathToFileURL(repository).href}#package`)
+  const there = install(run, path.join(temp, 'from-git'), `git+${pathToFileURL(repository).href}#package`)
   expect(run(there, 'npx', 'faultline', 'new', 'course', 'mine', 'REST APIs')).toMatchObject({ status: 0, stderr: '' })
   expect(existsSync(path.join(there, 'mine/lessons/01-rest-apis/01-hello/lesson.md'))).toBe(true)
 })

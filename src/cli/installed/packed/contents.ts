@@ -1,0 +1,32 @@
+/** The file in which a package lists what it has in compressed form. tools/package/compress.ts writes it. */
+export const CONTENTS = 'packed/contents.json'
+
+/** Every command that runs a lab needs the sandbox. Only those that show or build a site need the page. */
+export type Part = 'sandbox' | 'page'
+
+export type Contents = Record<Part, PackedFile[]>
+
+export interface PackedFile {
+  /** The file's path in the folder into which the package is unpacked. */
+  path: string
+  size: number
+  sha256: string
+  /** Where its bytes are. */
+  slices: Slice[]
+  /** Set if the slices hold the file in a form that compresses better. */
+  form?: Form
+}
+
+/** A range of an archive's content. */
+export interface Slice {
+  /** The path of an .xz or .zst file in the package. */
+  archive: string
+  offset: number
+  length: number
+}
+
+type Form =
+  | { kind: 'near-pointers' }
+  /** `from` is the path of a file that is listed earlier. */
+  | { kind: 'differences'; from: string }
+  | { kind: 'split-sources' }
