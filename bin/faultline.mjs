@@ -14,6 +14,15 @@ const STAMP = path.join(ROOT, '.cache', 'setup-done')
 const SOURCES = ['python', 'src/process', 'tools/sandbox', 'package-lock.json']
 const BUNDLE = path.join(ROOT, '.cache', 'command')
 
+/** In node_modules, tools/prepare.mjs has replaced this file, unless the package manager did not run it. */
+const NOT_BUILT = `Faultline was installed from its source, but has not been built. Only npm builds it, from a git address, and not
+with --ignore-scripts. Install it again:
+
+  npm uninstall faultline
+  npm install --ignore-scripts=false git+https://HOST/REPOSITORY.git
+
+Or install its package file, which needs no scripts. In a copy of the source, \`npm run package\` makes that file.`
+
 /** When anything under `file` was last written, in ms. */
 function newest(/** @type {string} */ file) {
   const stat = fs.statSync(file, { throwIfNoEntry: false })
@@ -38,11 +47,7 @@ function bundled() {
 }
 
 try {
-  if (ROOT.split(path.sep).includes('node_modules')) {
-    throw new Error(
-      'This is the source of Faultline, not its package, so it cannot run in node_modules. In a copy of the source, `npm run package` makes the package (docs/teaching/AUTHORING.md).',
-    )
-  }
+  if (ROOT.split(path.sep).includes('node_modules')) throw new Error(NOT_BUILT)
   const node = await bootstrap()
   if (!isUnchanged(SOURCES)) {
     // Set-up speaks on stderr: stdout belongs to the command, which may print JSON.

@@ -45,7 +45,7 @@ const LITTER = new RegExp(
 /** The installed package has no sources, so its package.json carries their digest (tools/package/make.ts). */
 interface Manifest {
   version: string
-  dependencies?: Record<string, string>
+  devDependencies?: Record<string, string>
   sourceDigest?: string
 }
 
@@ -55,12 +55,12 @@ let known: string | undefined
 
 /** A digest of everything in Faultline that can change a grade. */
 export function sourceDigest(): string {
-  const { sourceDigest: packaged, dependencies } = manifest()
+  const { sourceDigest: packaged, devDependencies } = manifest()
   return (known ??=
     packaged ??
     digestOf(
       GRADING_SOURCES.flatMap((name) => filesAt(ROOT, name)),
-      dependencies,
+      devDependencies,
     ))
 }
 

@@ -176,6 +176,14 @@ export const SUITES: Suite[] = [
     dependsOn: [...LAB, 'src/runtime/host', 'src/cli'],
   },
   {
+    name: 'package-from-source',
+    files: ['tests/cli/installed/from-source.test.ts'],
+    dependsOn: [
+      ...['bin', 'package.json', 'package-lock.json', 'src/cli/bootstrap', 'src/cli/installed', 'src/cli/system'],
+      ...['build.ts', 'package', 'package.ts', 'prepare.mjs', 'sandbox', 'setup.ts'].map((name) => `tools/${name}`),
+    ],
+  },
+  {
     name: 'package',
     files: ['tests/cli/installed/*.test.ts'],
     dependsOn: ['package-lock.json', 'src/cli', 'src/course/lesson', 'tools/bundle-programs.ts', 'tools/package'],

@@ -34,13 +34,14 @@ export function fetchNpmPackage(one: NpmPackage): (file: string) => Buffer {
 function download({ name }: NpmPackage): Buffer {
   const folder = fs.mkdtempSync(path.join(CACHE, 'npm-'))
   try {
-    const [command, args, options] = npm(['pack', name, '--pack-destination', folder, '--json', '--loglevel=error'])
-    const { status, stdout, stderr } = spawnSync(command, args, { ...options, encoding: 'utf8', cwd: folder })
+    const [command, args, options] = npm(['pack', name, '--pack-destination', folder, '--loglevel=error'])
+    const { status, stderr } = spawnSync(command, args, { ...options, encoding: 'utf8', cwd: folder })
     if (status !== 0)
       throw new Error(
         `${name} could not be fetched.\n  ${stderr.trim().split('\n').at(-1)}\nCheck the network; behind a proxy set HTTPS_PROXY or \`npm config set proxy\`. Then run the same command again.`,
       )
-    return fs.readFileSync(path.join(folder, (JSON.parse(stdout) as [{ filename: string }])[0].filename))
+    // What npm prints differs between its versions, but the folder has only this file.
+    return fs.readFileSync(path.join(folder, fs.readdirSync(folder)[0]!))
   } finally {
     fs.rmSync(folder, { recursive: true, force: true })
   }
