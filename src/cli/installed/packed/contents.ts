@@ -1,3 +1,6 @@
+import fs from 'node:fs'
+import path from 'node:path'
+
 /** The file in which a package lists what it has in compressed form. tools/package/compress.ts writes it. */
 export const CONTENTS = 'packed/contents.json'
 
@@ -30,3 +33,14 @@ type Form =
   /** `from` is the path of a file that is listed earlier. */
   | { kind: 'differences'; from: string }
   | { kind: 'split-sources' }
+
+/** The subfolder for files that are being unpacked. */
+export const INCOMPLETE = 'incomplete'
+
+export function isUnpacked(file: PackedFile, folder: string): boolean {
+  try {
+    return fs.statSync(path.join(folder, file.path)).size === file.size
+  } catch {
+    return false
+  }
+}

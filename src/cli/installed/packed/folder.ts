@@ -4,22 +4,11 @@ import path from 'node:path'
 import { messageOf } from '../../../lib/error-message.ts'
 import { UsageError } from '../../errors.ts'
 import { megabytes, sha256 } from '../../system/files.ts'
-import { CONTENTS, type Contents, type PackedFile, type Part } from './contents.ts'
-
-/** The subfolder for files that are being written. */
-export const INCOMPLETE = 'incomplete'
+import { CONTENTS, INCOMPLETE, isUnpacked, type Contents, type Part } from './contents.ts'
 
 const HOUR = 3_600_000
 /** The folder of another version is deleted once it has not been used for this long. */
 const UNUSED = 30 * 24 * HOUR
-
-export const isUnpacked = (file: PackedFile, folder: string): boolean => {
-  try {
-    return fs.statSync(path.join(folder, file.path)).size === file.size
-  } catch {
-    return false
-  }
-}
 
 /**
  * [G27] Makes sure that a part of the package in `root` is unpacked, and returns the folder that has it. That is in

@@ -9,8 +9,7 @@ import { swapDifferences } from '../../../runtime/local/page-differences.ts'
 import { UsageError } from '../../errors.ts'
 import { joinSources } from '../../site/split-sources.ts'
 import { sha256 } from '../../system/files.ts'
-import type { PackedFile } from './contents.ts'
-import { INCOMPLETE, isUnpacked } from './folder.ts'
+import { INCOMPLETE, isUnpacked, type PackedFile } from './contents.ts'
 
 /**
  * Writes the files that `folder` lacks, from the archives of the package in `root`. Each file appears at once and
