@@ -2,6 +2,7 @@ import { FileGuard } from './file-guard.ts'
 import { Heap } from './memory-limit.ts'
 import type { Archive, EmscriptenModule, Pyodide, SandboxImage } from './image.ts'
 import { FAULTLINE_ZIP, NATIVE_ROOT, RARE_ARCHIVES, rareZip, SITE_ZIP, STDLIB_ZIP } from './image.ts'
+import { ProxyIndex } from './js-proxy-table.ts'
 import type { MemoryImage } from './memory-image.ts'
 import { withExportsOf } from './pack-engine.ts'
 import { PythonStack } from './python-stack.ts'
@@ -30,6 +31,7 @@ export interface Instance {
   /** `onRead` is called whenever C code, and therefore Python, reads a clock. */
   clock: { onRead: () => void }
   heap: Heap
+  proxyIndex: ProxyIndex
   files: FileGuard
   /** The image from which the instance was made. */
   image: SandboxImage
@@ -147,8 +149,7 @@ function watchClocks(imports: WebAssembly.Imports, clock: Instance['clock']): vo
 function handOutCompiledModules(
   image: SandboxImage,
   engine: WebAssembly.Module,
-  clock: Instance['clock'],
-  heap: Heap,
+  { clock, heap, proxyIndex }: Pick<Instance, 'clock' | 'heap' | 'proxyIndex'>,
   onExports: (exports: WebAssembly.Exports) => void,
 ): () => void {
   const { Module, instantiate, instantiateStreaming } = WebAssembly
@@ -156,6 +157,7 @@ function handOutCompiledModules(
     nameTimeZone(imports['env']!)
     watchClocks(imports, clock)
     heap.watch(imports['env']!)
+    proxyIndex.watch(imports['env']!)
     const instance = await instantiate(engine, imports)
     onExports(instance.exports)
     return { module: image.wasm, instance: engine === image.wasm ? instance : withExportsOf(image.wasm, instance) }
@@ -206,7 +208,8 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
   let exports!: WebAssembly.Exports
   const clock: Instance['clock'] = { onRead: () => {} }
   const heap = new Heap()
-  const isLoaded = handOutCompiledModules(image, options.engine ?? image.wasm, clock, heap, (all) => {
+  const proxyIndex = new ProxyIndex()
+  const isLoaded = handOutCompiledModules(image, options.engine ?? image.wasm, { clock, heap, proxyIndex }, (all) => {
     exports = all
   })
   const py = await image
@@ -255,6 +258,7 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
     onTick: null,
     clock,
     heap,
+    proxyIndex,
     files: new FileGuard(module, SITE_ZIP),
     image,
     missed: false,

@@ -39,3 +39,29 @@ function isThere(module: EmscriptenModule, index: number): boolean {
     return false
   }
 }
+
+type Places = Map<unknown, number>
+
+/**
+ * Pyodide's index from JavaScript values to their places in the table. It removes a value when Python drops it, which
+ * never happens for a process whose memory is reset. The index would then keep that process alive, and everything that
+ * it refers to.
+ */
+export class ProxyIndex {
+  #places: Places | null = null
+
+  /** Wraps the function by which C code adds a value. Pyodide has no other way to the index. */
+  watch(env: WebAssembly.ModuleImports): void {
+    env['__hiwire_deduplicate_set'] = (places: Places, value: unknown, place: number) => {
+      this.#places = places.set(value, place)
+    }
+  }
+
+  /** Returns a function that removes the values which are added from now on. */
+  mark(): () => void {
+    const before = new Set(this.#places?.keys())
+    return () => {
+      for (const value of this.#places?.keys() ?? []) if (!before.has(value)) this.#places!.delete(value)
+    }
+  }
+}

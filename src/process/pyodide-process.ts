@@ -108,6 +108,7 @@ export class PyodideProcess implements Process {
   /** The address of the inbox (entry_points.py). */
   private readonly inbox: number
   private readonly readOnly: string[]
+  private readonly forgetProxies: () => void
   private outputs: ProcessOutput[] = []
   private now: Ns = 0
   private steps = 0
@@ -132,6 +133,7 @@ export class PyodideProcess implements Process {
     this.options = options
     this.entropy = [...spec.entropy]
     const { instance } = machine
+    this.forgetProxies = instance.proxyIndex.mark()
     this.limit(null, null)
     instance.files.umask = 0o022
     instance.missed = false
@@ -331,6 +333,7 @@ export class PyodideProcess implements Process {
     if (this.broken) return
     this.stacks.forget()
     this.machine.instance.files.rest()
+    this.forgetProxies()
     this.pool.give(this.machine)
   }
 

@@ -1,6 +1,9 @@
+import { setImmediate } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
 import { fingerprint } from '../../src/process/snapshot-extension.ts'
-import { pool } from './sandbox.ts'
+import { factory, pool } from './sandbox.ts'
 
 it('[P5] a start takes an interpreter that needs no reset, and the used one is reset ahead of the next start', async () => {
   await pool.prepare(2)
@@ -14,4 +17,29 @@ it('[P5] a start takes an interpreter that needs no reset, and the used one is r
   expect([pool.resetOne(), pool.resetOne()]).toEqual([true, false])
   expect(fingerprint(used.instance, pool.snapshot!)).toBe(clean)
   expect((await pool.take()) === used).toBe(true)
+})
+
+it('[P5] a pooled interpreter does not keep its earlier processes alive', async () => {
+  const ended: WeakRef<object>[] = []
+  for (let i = 0; i < 4; i++) {
+    const process = await factory.create({
+      name: 'program',
+      hostname: 'program',
+      ip: '10.0.0.1',
+      argv: ['python', '-c', 'print(1)'],
+      cwd: '/app',
+      env: {},
+      files: {},
+      entropy: [1, 2, 3, 4],
+      epoch: 0,
+    })
+    await process.step(0, [{ kind: 'start' }])
+    process.kill()
+    ended.push(new WeakRef(process))
+  }
+  await setImmediate()
+  setFlagsFromString('--expose-gc')
+  ;(runInNewContext('gc') as () => void)()
+  // The latest process is kept until the next one takes its place.
+  expect(ended.slice(0, -1).map((process) => process.deref() !== undefined)).toEqual([false, false, false])
 })
