@@ -5,6 +5,10 @@ import { canonicalEvent } from './canonical-json.ts'
 
 type Hasher = ReturnType<typeof sha256.create>
 
+/** How many characters are encoded at once. Each call allocates a buffer, which costs more than a short event. */
+const BATCH = 32_768
+const encoder = new TextEncoder()
+
 /** A log as it stood at one moment. Events never change once appended, so they are shared, not copied. */
 export interface LogMark {
   events: readonly LabEvent[]
@@ -68,9 +72,11 @@ export class Log {
   }
 
   #digestNew(): void {
-    const encoder = new TextEncoder()
-    for (; this.#hashed < this.length; this.#hashed++) {
-      this.#hasher.update(encoder.encode(`${canonicalEvent(this.at(this.#hashed)!)}\n`))
+    while (this.#hashed < this.length) {
+      let lines = ''
+      while (this.#hashed < this.length && lines.length < BATCH)
+        lines += `${canonicalEvent(this.at(this.#hashed++)!)}\n`
+      this.#hasher.update(encoder.encode(lines))
     }
   }
 }

@@ -9,7 +9,7 @@ import type { Work } from '../contract/process.ts'
 export class WorkReader {
   readonly #module: EmscriptenModule
   readonly #address: number
-  #values: Float64Array = new Float64Array(3)
+  #values: Float64Array = new Float64Array(0)
 
   constructor(module: EmscriptenModule, address: number) {
     this.#module = module
@@ -28,9 +28,8 @@ export class WorkReader {
   }
 
   #now(): Float64Array {
-    const { buffer, byteOffset } = this.#module.HEAPU8
-    // The buffer is replaced when the memory grows.
-    if (this.#values.buffer !== buffer) this.#values = new Float64Array(buffer, byteOffset + this.#address, 3)
+    // When the memory grows, its old buffer is detached and all views of it become empty.
+    if (this.#values.length === 0) this.#values = new Float64Array(this.#module.HEAPU8.buffer, this.#address, 3)
     return this.#values
   }
 }
