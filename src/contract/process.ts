@@ -216,7 +216,7 @@ export interface StepResult {
 }
 
 /**
- * The processor time of one tick, which a slow processor multiplies (SPEC F21). A request to FastAPI takes about 40.
+ * The processor time of one tick, which a slow processor multiplies (SPEC F21). A request to FastAPI takes about 30.
  */
 export const TICK: Ns = 10_000
 

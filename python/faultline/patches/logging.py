@@ -2,7 +2,10 @@
 
 import copy
 import logging
+from functools import cache
 from typing import Any
+
+from uvicorn.logging import AccessFormatter
 
 
 def install() -> None:
@@ -16,6 +19,14 @@ def install() -> None:
 
     manager.getLogger = get_logger
     logging.LogRecord.__copy__ = _copy  # type: ignore[attr-defined]
+
+    status_text = AccessFormatter.get_status_code
+    plain_text = cache(AccessFormatter(use_colors=False).get_status_code)
+
+    def get_status_code(self: AccessFormatter, status_code: int) -> str:
+        return status_text(self, status_code) if self.use_colors else plain_text(status_code)
+
+    AccessFormatter.get_status_code = get_status_code
 
 
 def _copy(self: logging.LogRecord) -> Any:
