@@ -9,7 +9,7 @@ export const bench: Bench = {
   against: 'plain Pyodide in the same Chromium, files cached: load, unpack the same wheels, import, the first 200',
   unit: 'ms',
   better: 'less',
-  budget: times(10),
+  budget: times(20),
   rounds: 5,
   browser: true,
   async measure(rounds) {

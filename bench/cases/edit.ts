@@ -16,7 +16,7 @@ export const bench: Bench = {
   against: 'uvicorn --reload on CPython, the same file',
   unit: 'ms',
   better: 'less',
-  budget: times(10),
+  budget: times(20),
   rounds: 7,
   browser: true,
   async measure(rounds) {

@@ -13,7 +13,8 @@ export const bench: Bench = {
     'the same two services on CPython: uvicorn --http h11, HTTPX2, loopback, 100 requests in flight; two processes, ours is one thread',
   unit: 'hops/s',
   better: 'more',
-  budget: times(1.5),
+  // The peer has two cores, and its busier process does two thirds of the work. So this is a match per core.
+  budget: times(0.67),
   rounds: 5,
   browser: true,
   async measure(rounds) {

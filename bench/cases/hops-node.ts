@@ -1,5 +1,5 @@
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { times, type Bench } from '../kit/bench.ts'
+import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
 import { metered, processorMs } from '../kit/processor.ts'
 import { byTurns } from '../kit/rounds.ts'
@@ -15,7 +15,7 @@ export const bench: Bench = {
     'the same two services on CPython: uvicorn --http h11, HTTPX2, loopback, 100 requests in flight; two processes, ours is one thread',
   unit: 'hops/s',
   better: 'more',
-  budget: times(1.5),
+  budget: { text: "the peer's processor time", met: (line) => Number(line['ratio_per_core']) >= 1 },
   rounds: 5,
   browser: false,
   async measure(rounds) {
@@ -42,6 +42,7 @@ export const bench: Bench = {
           python: python.version,
           processor_ms_a_hop: rounded(median(used.ours)),
           peer_processor_ms_a_hop: rounded(median(used.peer)),
+          ratio_per_core: rounded(median(used.peer) / median(used.ours)),
         },
       }
     } finally {

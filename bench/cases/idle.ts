@@ -6,6 +6,9 @@ import { FOUR } from '../labs/four.ts'
 import { ask, booted, direct, type Direct } from '../labs/world.ts'
 
 const HOUR_MS = 3_600_000
+/** The budgets of an hour in which nothing happens, and of one with health checks. */
+const IDLE = times(100_000)
+const PROBED_MS = 200
 
 /** The same lab, with a probe of each service every ten seconds, so that the hour is not quite idle. */
 const PROBED = {
@@ -23,7 +26,10 @@ export const bench: Bench = {
   against: 'the hour itself',
   unit: 'ms',
   better: 'less',
-  budget: times(100_000),
+  budget: {
+    text: `${IDLE.text}; with health checks ${PROBED_MS} ms`,
+    met: (line) => IDLE.met(line) && Number(line['wall_ms_with_healthchecks']) <= PROBED_MS,
+  },
   rounds: 5,
   browser: false,
   async measure(rounds) {

@@ -39,7 +39,7 @@ export const bench: Bench = {
   against: 'the same file on CPython with the real onnxruntime: uvicorn --http h11, loopback, 100 at a time',
   unit: 'predictions/s',
   better: 'more',
-  budget: times(0.5),
+  budget: times(0.6),
   rounds: 5,
   browser: false,
   async measure(rounds) {
