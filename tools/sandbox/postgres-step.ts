@@ -1,3 +1,4 @@
+import nodeCrypto from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
@@ -81,16 +82,33 @@ export function postgresStep(): Step {
         for (const [file, bytes] of filesIn(gunzipSync(read(`${name}.tar.gz`)))) disk.put(`/pglite/${file}`, bytes)
       progress.note('initdb')
       const { PGlite } = (await import(pathToFileURL(path.join(dist, 'index.js')).href)) as { PGlite: PGlite }
-      const made = await PGlite.create({ initDbStartParams: INITDB })
-      for (const [file, bytes] of filesIn(Buffer.from(await (await made.dumpDataDir('none')).arrayBuffer())))
-        disk.put(`${DATA}/${file}`, bytes)
-      await made.close()
+      await reproducibly(async () => {
+        const made = await PGlite.create({ initDbStartParams: INITDB })
+        for (const [file, bytes] of filesIn(Buffer.from(await (await made.dumpDataDir('none')).arrayBuffer())))
+          disk.put(`${DATA}/${file}`, bytes)
+        await made.close()
+      })
       await startOnce(disk, program)
       writeAtomic(path.join(OPTIONAL, PROGRAM), program)
       writeAtomic(path.join(OPTIONAL, FILES), pack(disk.list('/'), sha256))
       fs.rmSync(folder, { recursive: true, force: true })
     },
   }
+}
+
+/** Fixes the clock and the entropy, which initdb writes into the control file and the write-ahead log. */
+async function reproducibly(work: () => Promise<void>): Promise<void> {
+  const { now } = Date
+  const { randomFillSync } = nodeCrypto
+  const fill = (bytes: Uint8Array): Uint8Array => bytes.fill(7)
+  Date.now = () => MADE_AT
+  Object.assign(nodeCrypto, { randomFillSync: fill })
+  Object.defineProperty(crypto, 'getRandomValues', { configurable: true, value: fill })
+  await work().finally(() => {
+    Date.now = now
+    Object.assign(nodeCrypto, { randomFillSync })
+    Reflect.deleteProperty(crypto, 'getRandomValues')
+  })
 }
 
 /** The files that Emscripten has packed into one. Its JavaScript lists them. */

@@ -43,10 +43,10 @@ function repositoryOf(folder: string, some: string[], change: () => void): strin
   return `git+${pathToFileURL(folder).href}`
 }
 
-/** Lists the files of a sandbox image with their hashes, except for PostgreSQL's data: each initdb writes other bytes. */
-function reproducibleFiles(manifest: string): unknown[] {
+/** Lists the files of a sandbox image with their hashes. */
+function imageFiles(manifest: string): unknown[] {
   const { files, libs, snapshot, optional } = JSON.parse(fs.readFileSync(manifest, 'utf8')) as ImageManifest
-  return [...files, ...libs, snapshot, ...optional.filter(({ name }) => name !== 'postgres/files.bin')]
+  return [...files, ...libs, snapshot, ...optional]
 }
 
 describe("the address of Faultline's repository", () => {
@@ -71,8 +71,8 @@ describe("the address of Faultline's repository", () => {
     // The same sandbox gives the same event logs, wherever it was built.
     const unpacked = path.join(temp, 'cache', 'faultline', 'unpacked')
     const manifest = listFiles(unpacked).find((name) => name.endsWith('public/sandbox/manifest.json'))!
-    expect(reproducibleFiles(path.join(unpacked, manifest))).toEqual(
-      reproducibleFiles(path.join(IMAGE, 'manifest.json')),
+    expect(imageFiles(path.join(unpacked, manifest))).toEqual(
+      imageFiles(path.join(IMAGE, 'manifest.json')),
     )
   })
 })
