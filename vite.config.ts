@@ -5,6 +5,7 @@ import { REDOC } from './tools/redoc.ts'
 import { sharingAProcess } from './tools/testing/isolation.ts'
 import { runnerOf, testFiles } from './tools/testing/places.ts'
 import { anyCourse } from './tools/vite/any-course.ts'
+import { launcher } from './tools/vite/launcher.ts'
 import { lessons } from './tools/vite/lessons.ts'
 import { oneLanguage } from './tools/vite/one-language.ts'
 import { offline } from './tools/vite/offline.ts'
@@ -40,7 +41,7 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react(),
     oneLanguage(),
-    ...(mode === 'any-course' ? [anyCourse()] : [lessons(), lessonPackages()]),
+    ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),
     preloadLesson(),
     sandboxWorker(),
     offline(),

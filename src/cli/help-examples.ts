@@ -89,6 +89,7 @@ export function examplesIn(dir: string): Record<Topic, string[]> {
       'npx faultline build --local --open',
       'npx faultline build --no-solutions --out my-site',
       'npx faultline build --lms scorm --out my-course.zip',
+      'npx faultline build --lms scorm --hosted-at https://school.example/course/',
       `npx faultline build --autograder gradescope --lesson ${lesson}`,
     ],
     test: [

@@ -1,9 +1,9 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { serve, type RunningServer } from '../../src/cli/site/serve.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { violations } from './axe.ts'
-import { editorReady, SLOW } from './page.ts'
+import { editorReady, openFile, replaceFile, SLOW } from './page.ts'
 import { expect, test } from './test.ts'
 
 /** Somebody else's course, with its site made by `faultline build`. */
@@ -53,6 +53,12 @@ test.beforeAll(async () => {
   expect(built.stderr).toMatch(
     /In the light theme, links and buttons are #\w{6}: #ffe600 has a contrast of 1\.\d there/,
   )
+  const sizes = readdirSync(path.join(course, 'site'), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => statSync(path.join(entry.parentPath, entry.name)).size)
+  // [K13] The printed size is that of the folder.
+  expect(built.stdout).toContain(`site, ${(sizes.reduce((sum, size) => sum + size) / 1e6).toFixed(1)} MB.`)
+  expect(built.stdout).toMatch(/Left out.*\n {2}PostgreSQL\n[^]*--everything/)
   site = await serve({ root: path.join(course, 'site'), port: 0 })
 })
 test.afterAll(async () => {
@@ -79,4 +85,16 @@ test('[K8] a learner checks their work in it, before the outside world of the le
   await editorReady(page)
   await page.getByRole('button', { name: 'Check', exact: true }).click()
   await expect(page.getByText('1 of 2 checks').first()).toBeVisible(SLOW)
+})
+
+test('[K14] a learner who adds PostgreSQL reads that the site lacks it, and what to do', async ({ page }) => {
+  await page.goto(`${site.url}#/lesson/01-rest-apis/01-hello`)
+  await editorReady(page)
+  await openFile(page, 'compose.yaml')
+  await replaceFile(page, 'services: {db: {image: "postgres:18", environment: {POSTGRES_PASSWORD: secret}}}')
+  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+  await expect(page.getByRole('alert').filter({ hasText: 'built without PostgreSQL' })).toContainText(
+    '--everything',
+    SLOW,
+  )
 })

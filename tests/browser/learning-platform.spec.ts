@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { BrowserContext, FrameLocator } from '@playwright/test'
 import { unzipSync } from 'fflate'
@@ -26,6 +26,9 @@ document.body.append(Object.assign(document.createElement('iframe'), { src: ${JS
 </script><body>`
 
 const platform = { track: {} as Track, isDown: false, url: '', launch: '' }
+/** The files that a platform opens: of the whole package, and of the one that opens the hosted site. */
+const launches = { whole: '', hosted: '' }
+let hostedSite = ''
 let tearDown = async (): Promise<void> => {}
 
 test.beforeAll(async () => {
@@ -34,28 +37,39 @@ test.beforeAll(async () => {
     'host/scorm12.js': readFileSync(path.join(ROOT, 'node_modules/scorm-again/dist/esm/scorm12.js'), 'utf8'),
   })
   const site = await serve({ root: path.join(dir, 'host'), port: 0 })
-  tearDown = () => site.close().finally(remove)
+  // Another site, not only another port: browsers give its frame a process and storage of its own.
+  const hosted = await serve({ root: path.join(dir, 'site'), port: 0, base: 'course' })
+  hostedSite = hosted.url.replace('localhost', '127.0.0.1')
+  tearDown = () => Promise.all([site.close(), hosted.close()]).then(remove)
   expect((await faultline(dir, 'new', 'course', 'mine', 'REST APIs')).code).toBe(0)
   // Two lessons of equal points. The first has its solution as the starter, so that its checks pass at once.
   const lesson = path.join(dir, 'mine/lessons/01-rest-apis/01-hello')
   cpSync(lesson, path.join(lesson, '../02-again'), { recursive: true })
   cpSync(path.join(lesson, 'solution'), path.join(lesson, 'start'), { recursive: true })
-  const built = await faultline(dir, 'build', 'mine', '--lms', 'scorm', '--local')
-  expect([built.code, built.stdout], built.stderr).toEqual([0, expect.stringContaining('one score for the course')])
-  for (const [name, content] of Object.entries(unzipSync(readFileSync(path.join(dir, 'course.zip'))))) {
-    const file = path.join(dir, 'host/package', name)
-    mkdirSync(path.dirname(file), { recursive: true })
-    writeFileSync(file, content)
+  async function upload(name: string, ...flags: string[]): Promise<string> {
+    const built = await faultline(dir, 'build', 'mine', '--lms', 'scorm', ...flags)
+    expect([built.code, built.stdout], built.stderr).toEqual([0, expect.stringContaining('one score for the course')])
+    for (const [entry, content] of Object.entries(unzipSync(readFileSync(path.join(dir, 'course.zip'))))) {
+      const file = path.join(dir, 'host', name, entry)
+      mkdirSync(path.dirname(file), { recursive: true })
+      writeFileSync(file, content)
+    }
+    const manifest = readFileSync(path.join(dir, 'host', name, 'imsmanifest.xml'), 'utf8')
+    return `${name}/${/scormtype="sco" href="([^"]+)"/.exec(manifest)![1]}`
   }
-  const [, launch = ''] = /scormtype="sco" href="([^"]+)"/.exec(
-    readFileSync(path.join(dir, 'host/package/imsmanifest.xml'), 'utf8'),
-  )!
-  Object.assign(platform, { url: site.url, launch: `package/${launch}` })
+  launches.whole = await upload('whole', '--local')
+  launches.hosted = await upload('hosted', '--hosted-at', hostedSite)
+  expect(statSync(path.join(dir, 'course.zip')).size).toBeLessThan(1e6)
+  expect((await faultline(dir, 'build', 'mine', '--local', '--allow-platform', site.url)).code).toBe(0)
+  platform.url = site.url
+})
+test.beforeEach(() => {
+  Object.assign(platform, { track: {}, launch: launches.whole })
 })
 test.afterAll(() => tearDown())
 
-/** Opens the course from the platform, and goes to its first lesson. */
-async function enter(context: BrowserContext): Promise<{ page: Page; course: FrameLocator }> {
+/** Opens the course from the platform. */
+async function launch(context: BrowserContext, url = platform.url): Promise<{ page: Page; course: FrameLocator }> {
   await context.route('**/player.html', (route) =>
     route.fulfill({ contentType: 'text/html', body: playerPage(launchValues(platform.track), platform.launch) }),
   )
@@ -65,8 +79,14 @@ async function enter(context: BrowserContext): Promise<{ page: Page; course: Fra
     return route.fulfill({ json: { result: true } })
   })
   const page = await context.newPage()
-  await page.goto(`${platform.url}player.html`)
-  const course = page.frameLocator('iframe')
+  await page.goto(`${url}player.html`)
+  const content = page.frameLocator('iframe')
+  return { page, course: platform.launch === launches.hosted ? content.frameLocator('#site') : content }
+}
+
+/** Opens the course from the platform, and goes to its first lesson. */
+async function enter(context: BrowserContext): Promise<{ page: Page; course: FrameLocator }> {
+  const { page, course } = await launch(context)
   await course.locator('a[href$="01-hello"]').last().click()
   await expect(course.locator('.monaco-editor .view-line').first()).toBeVisible(SLOW)
   return { page, course }
@@ -116,4 +136,44 @@ test('[K10] [K11] [K12] a lesson that is passed in one browser counts for its sh
 test('[K12] a package that is opened outside its platform says so', async ({ page }) => {
   await page.goto(platform.url + platform.launch)
   await expect(barOf(page)).toContainText('Your learning platform is not connected. This page was opened outside it.')
+})
+
+test('[K15] through a package that opens the hosted site, the score and the work reach the platform', async ({
+  context,
+  browser,
+}) => {
+  platform.launch = launches.hosted
+  const { page, course } = await enter(context)
+  await course.getByTestId('editor').locator('.view-lines').click()
+  await page.keyboard.press('ControlOrMeta+Home')
+  await page.keyboard.type('# written at home\n')
+  await course.getByRole('button', { name: 'Check', exact: true }).click()
+  await expect(barOf(course)).toContainText('50 out of 100 for the course', SLOW)
+  expect([moodleGrade([platform.track]), platform.track['cmi.core.lesson_status']]).toEqual([50, 'incomplete'])
+  await page.close()
+
+  const fresh = await browser.newContext()
+  await expect((await enter(fresh)).course.getByTestId('editor')).toContainText('# written at home')
+  await fresh.close()
+})
+
+test('[K15] a hosted site refuses a platform that was not named, and nothing is recorded', async ({ context }) => {
+  platform.launch = launches.hosted
+  const other = new URL(platform.url.replace('localhost', 'other.localhost'))
+  const { page, course } = await launch(context, other.href)
+  await expect(barOf(course)).toContainText(`--allow-platform ${other.origin}`)
+  expect(await page.evaluate('API.isNotInitialized()')).toBe(true)
+})
+
+test('[K15] a launcher talks to no other origin than its site, and says what to check', async ({ context }) => {
+  platform.launch = launches.hosted
+  const moved = hostedSite.replace('127.0.0.1', 'moved.localhost')
+  await context.route(`${hostedSite}platform.html`, (route) =>
+    route.fulfill({ contentType: 'text/html', body: `<script>location.replace('${moved}platform.html')</script>` }),
+  )
+  const { page, course } = await launch(context)
+  await expect(barOf(course)).toContainText('This page was opened outside it.', SLOW)
+  await expect(page.frameLocator('iframe').getByRole('alert')).toContainText('does not redirect to another host')
+  await expect(page.frameLocator('iframe').getByRole('alert')).toBeVisible()
+  expect(await page.evaluate('API.isNotInitialized()')).toBe(true)
 })

@@ -1,26 +1,31 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { plural } from '../../lib/plural.ts'
+import { PLATFORM_PAGE } from '../../page/app/lms/hosted/protocol.ts'
 import { sizeOfFolder } from '../site/finish-site.ts'
 import { makeSite } from '../site/make-site.ts'
 import { unneededParts, type OptionalPart } from '../site/optional-parts.ts'
-import { megabytes, replaceFolder, writeAtomic } from '../system/files.ts'
+import { megabytes, replaceFolder } from '../system/files.ts'
 import { serve } from '../site/serve.ts'
 import { correctionsOf } from '../../course/lesson/palette.ts'
 import { archiveEditions } from '../editions/course.ts'
 import { OK, UsageError } from '../errors.ts'
 import { untilInterrupted } from '../interrupt.ts'
 import { adviceOn, warningOn } from '../lms/advice.ts'
+import { platformOrigin, siteAddress } from '../lms/launcher.ts'
 import { outlineOf } from '../lms/outline.ts'
-import { packageSite, refuseOtherFile, scosOfPackage, type PackageKind } from '../lms/package.ts'
+import { refuseOtherFile, scosOfPackage, type PackageKind } from '../lms/package.ts'
+import { writePackage } from '../lms/write-package.ts'
 import { openInBrowser } from '../open/browser.ts'
 import { dim, plain, say, strong } from '../print.ts'
-import { siteCourse, type SiteCourse } from '../site/course.ts'
+import { siteCourse } from '../site/course.ts'
 
 export interface BuildCommand {
   out?: string
   lms?: PackageKind
   perLesson?: boolean
+  hostedAt?: string
+  allowPlatform?: string[]
   everything?: boolean
   local?: boolean
   solutions?: boolean
@@ -45,6 +50,10 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   } = options
   if (perLesson && lms !== 'scorm')
     throw new UsageError('--per-lesson needs --lms scorm. A cmi5 package always has a unit for each lesson.')
+  if (options.hostedAt !== undefined && lms === undefined)
+    throw new UsageError('--hosted-at needs --lms scorm or --lms cmi5. For the site itself, use --allow-platform.')
+  const site = options.hostedAt === undefined ? undefined : siteAddress(options.hostedAt)
+  const origins = options.allowPlatform?.map(platformOrigin)
   const root = courseAt(dir)
   if (lms === undefined) refuseOther(out)
   else refuseOtherFile(out)
@@ -60,12 +69,15 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   const archived = await archiveEditions(root, course.lessons)
   if (archived !== '') process.stderr.write(`${archived}\n`)
   const told = `${plain(course.look.title ?? 'The course')}, ${plural(course.inPage.cards.length, 'lesson')}: ${out}`
-  const leftOut = everything ? [] : unneededParts(course.lessons, { isPackage: lms !== undefined })
+  const leftOut =
+    everything || site !== undefined ? [] : unneededParts(course.lessons, { isPackage: lms !== undefined })
   if (lms !== undefined) {
     const before = scosOfPackage(out)
-    await writePackage(course, path.resolve(out), lms, { local, perLesson, leftOut })
-    say(`${told}, ${megabytes(fs.statSync(out).size)}. Upload it to your learning platform as a ${NAMES[lms]} package.`)
+    await writePackage(course, path.resolve(out), { kind: lms, local, perLesson, leftOut, site })
+    say(`${told}, ${sizeText(fs.statSync(out).size)}. Upload it to your learning platform as a ${NAMES[lms]} package.`)
     sayLeftOut(leftOut)
+    if (site !== undefined)
+      say(`\nIt opens ${site}. Build that site with --allow-platform and the address of your platform.`)
     if (lms === 'scorm') {
       const scos = scosOfPackage(out)
       say(`\n${adviceOn(scos)}`)
@@ -74,13 +86,25 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
     }
     return OK
   }
-  await makeSite(course, path.resolve(out), { local, leftOut }, (folder) => replaceFolder(folder, path.resolve(out)))
+  const hosted = origins && { origins, course: outlineOf(course).name }
+  const hadPlatforms = fs.existsSync(path.join(out, PLATFORM_PAGE))
+  await makeSite(course, path.resolve(out), { local, leftOut, hosted }, (folder) =>
+    replaceFolder(folder, path.resolve(out)),
+  )
   const size = sizeOfFolder(out)
   say(`${told}, ${megabytes(size)}.${local ? '' : ' Any static host can serve this folder (docs/teaching/DEPLOY.md).'}`)
+  if (origins) say(`Packages built with --hosted-at can open it from ${origins.join(', ')}.`)
+  else if (hadPlatforms) process.stderr.write(`warning: ${NO_MORE_PLATFORMS}\n`)
   sayLeftOut(leftOut)
   if (open) await show(out)
   return OK
 }
+
+const NO_MORE_PLATFORMS =
+  'learning platforms could open the site that this build replaced, but cannot open this one. ' +
+  'Build again with --allow-platform.'
+
+const sizeText = (bytes: number): string => (bytes < 1e6 ? `${Math.round(bytes / 1e3)} kB` : megabytes(bytes))
 
 function sayLeftOut(parts: readonly OptionalPart[]): void {
   if (parts.length === 0) return
@@ -89,18 +113,6 @@ function sayLeftOut(parts: readonly OptionalPart[]): void {
 }
 
 const NAMES: Record<PackageKind, string> = { scorm: 'SCORM 1.2', cmi5: 'cmi5' }
-
-function writePackage(
-  course: SiteCourse,
-  out: string,
-  kind: PackageKind,
-  { local, perLesson, leftOut }: { local: boolean; perLesson: boolean; leftOut: readonly OptionalPart[] },
-): Promise<void> {
-  const outline = outlineOf(course)
-  return makeSite(course, out, { local, leftOut, platform: { kind, course: outline.name } }, (folder) => {
-    writeAtomic(out, packageSite(kind, outline, folder, { perLesson }))
-  })
-}
 
 async function show(folder: string): Promise<void> {
   const server = await serve({ root: path.resolve(folder), port: PORT })

@@ -32,6 +32,20 @@ export function addBuildCommand(program: Command, done: Done): void {
       '--per-lesson',
       'with --lms scorm: make each lesson a learning object (SCO) with its own score, instead of one for the course',
     )
+    .addOption(
+      new Option(
+        '--hosted-at <url>',
+        "with --lms: make a small zip that opens the course's site at this address, instead of containing it",
+      ).conflicts(['solutions', 'everything', 'local']),
+    )
+    .addOption(
+      new Option(
+        '--allow-platform <url>',
+        'let zips made with --hosted-at open the site from this platform; repeatable',
+      )
+        .argParser((url, before: string[] = []) => [...before, url])
+        .conflicts('lms'),
+    )
     .option('--no-solutions', 'for graded homework: leave out the solutions, and say what cannot be hidden')
     .option('--everything', 'include PostgreSQL, the runtime for models and the other parts that no lesson needs')
     .option('--local', 'for this machine only: faster, but visitors from elsewhere would download more')
@@ -40,7 +54,7 @@ export function addBuildCommand(program: Command, done: Done): void {
       new Option('--autograder [platform]', 'make an autograder for one lesson instead (docs/teaching/AUTOGRADERS.md)')
         .choices(PLATFORMS)
         .preset('gradescope')
-        .conflicts(['lms', 'perLesson', 'solutions', 'everything', 'local', 'open']),
+        .conflicts(['lms', 'perLesson', 'hostedAt', 'allowPlatform', 'solutions', 'everything', 'local', 'open']),
     )
     .option('--lesson <dir>', 'with --autograder: the lesson to grade, by its folder or its name')
     .option('--withheld <folder>', 'with --autograder gradescope: checks and seeds that learners do not get')

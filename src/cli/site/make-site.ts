@@ -1,12 +1,13 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { LAUNCHER_SCRIPT } from '../lms/launcher.ts'
 import { Progress } from '../system/step-progress.ts'
 import { pageForAnyCourse, xzOf } from './built-page.ts'
 import type { SiteCourse } from './course.ts'
 import { finishSite } from './finish-site.ts'
 import type { OptionalPart } from './optional-parts.ts'
 import { isPackedOfEditor } from './pack-editor.ts'
-import { pageFiles, type PlatformOfPage } from './page.ts'
+import { pageFiles, type HostedPage, type PlatformOfPage } from './page.ts'
 
 interface SiteOptions {
   /** Quick to build, but larger. */
@@ -14,6 +15,7 @@ interface SiteOptions {
   leftOut: readonly OptionalPart[]
   /** Set if the site goes into a package for a learning platform. */
   platform?: PlatformOfPage
+  hosted?: HostedPage | undefined
 }
 
 /** WebContainers need headers that learning platforms do not send. */
@@ -23,7 +25,7 @@ const OF_WEB_CONTAINERS = ['host', 'isolated.html']
 export async function makeSite(
   { look, inPage, files }: SiteCourse,
   out: string,
-  { local, leftOut, platform }: SiteOptions,
+  { local, leftOut, platform, hosted }: SiteOptions,
   finish: (folder: string) => void,
 ): Promise<void> {
   const { page, image } = await pageForAnyCourse()
@@ -37,11 +39,13 @@ export async function makeSite(
       inPage,
       added: [...files.keys()],
       platform,
+      hosted,
     })
     for (const [name, content] of [...files, ...own]) {
       fs.mkdirSync(path.dirname(path.join(next, name)), { recursive: true })
       fs.writeFileSync(path.join(next, name), content)
     }
+    fs.rmSync(path.join(next, LAUNCHER_SCRIPT))
     if (platform) for (const name of OF_WEB_CONTAINERS) fs.rmSync(path.join(next, name), { recursive: true })
     const target = local ? 'local' : platform ? 'platform' : 'host'
     // Brotli would take most of a minute, and few hosts serve such files.

@@ -1,5 +1,7 @@
 import path from 'node:path'
 import type { CourseInPage } from '../../page/app/any-course/course.ts'
+import { escapeHtml } from '../../lib/escape-html.ts'
+import { PLATFORM_PAGE } from '../../page/app/lms/hosted/protocol.ts'
 import { sha256 } from '../system/files.ts'
 import { isolatedPage } from './isolated-page.ts'
 import { put, withLook, type Look } from './branding.ts'
@@ -16,18 +18,27 @@ export interface PlatformOfPage {
   course: string
 }
 
+/** For a site that launchers open: the origins of the platforms to which it reports, and the course's name there. */
+export interface HostedPage {
+  origins: readonly string[]
+  course: string
+}
+
 interface OfCourse {
   look: Look
   inPage: CourseInPage
   added: readonly string[]
   platform?: PlatformOfPage | undefined
+  hosted?: HostedPage | undefined
 }
 
 /** Returns the files of the page that depend on the course. `added`: the names of the course's own files. */
-export function pageFiles(read: ReadPage, { look, inPage, added, platform }: OfCourse): Map<string, string> {
+export function pageFiles(read: ReadPage, { look, inPage, added, platform, hosted }: OfCourse): Map<string, string> {
   const index = withPlatform(indexPage(read('index.html'), look, inPage), platform)
-  return new Map([
+  const forLaunchers = hosted && [[PLATFORM_PAGE, withPlatform(index, { kind: 'hosted', ...hosted })] as const]
+  return new Map<string, string>([
     ['index.html', index],
+    ...(forLaunchers ?? []),
     ['isolated.html', isolatedPage(index)],
     ['app.webmanifest', manifest(read('app.webmanifest'), look)],
     ['service-worker.js', serviceWorker(read('service-worker.js'), inPage, added)],
@@ -47,14 +58,12 @@ function indexPage(page: string, look: Look, inPage: CourseInPage): string {
   )
 }
 
-const withPlatform = (page: string, platform: PlatformOfPage | undefined): string =>
-  platform === undefined
-    ? page
-    : put(
-        page,
-        /<\/head>/,
-        `<meta name="learning-platform" content="${platform.kind}" data-course="${platform.course}"></head>`,
-      )
+function withPlatform(page: string, platform?: { kind: string; course: string; origins?: readonly string[] }): string {
+  if (platform === undefined) return page
+  const origins = platform.origins ? ` data-origins="${escapeHtml(platform.origins.join(' '))}"` : ''
+  const tag = `<meta name="learning-platform" content="${platform.kind}" data-course="${platform.course}"${origins}>`
+  return put(page, /<\/head>/, `${tag}</head>`)
+}
 
 function manifest(text: string, { title, summary }: Look): string {
   const name = title === undefined ? {} : { name: title, short_name: title }

@@ -11,10 +11,7 @@ if (import.meta.env.DEV) await (await import('../mocks/in-page.ts')).mockFromAdd
 const forPlatform = document.querySelector<HTMLMetaElement>('meta[name="learning-platform"]')
 
 async function show(): Promise<void> {
-  const platform =
-    forPlatform === null
-      ? undefined
-      : (await import('./lms/open.ts')).openPlatform(forPlatform.content, forPlatform.dataset['course'] ?? '')
+  const platform = forPlatform === null ? undefined : await (await import('./lms/open.ts')).connect(forPlatform)
   const stores = await compose(platform)
   createRoot(document.getElementById('root')!).render(<App stores={stores} />)
 }

@@ -68,8 +68,14 @@ export function follow(
     const now = standing()
     platform.setState({ score: await session.report(now) })
     reported = now.score
-    await resume.prepare()
+    await prepare()
     await resume.save()
+    session.stage?.(resume.unsaved)
+  }
+
+  async function prepare(): Promise<void> {
+    await resume.prepare()
+    session.stage?.(resume.unsaved)
   }
 
   function send(): Promise<void> {
@@ -104,11 +110,9 @@ export function follow(
   ports.tabs.listen(({ type, lessonId }) => {
     if (type !== 'saved' || !platform.getState().isRecorded) return
     resume.noteEdit(lessonId)
-    queue = queue
-      .then(() => resume.prepare())
-      .catch(() => {
-        /* `send` reports it. */
-      })
+    queue = queue.then(prepare).catch(() => {
+      /* `send` reports it. */
+    })
     sendIn(SEND_EDITS_AFTER_MS)
   })
 

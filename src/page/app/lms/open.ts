@@ -1,16 +1,12 @@
 import { createStore } from 'zustand/vanilla'
 import type { LessonCard } from '../../../contract/lesson.ts'
-import { toHex } from '../../../lib/bytes.ts'
 import { attempt, readJson } from '../../stores/persist/storage.ts'
 import { initialPlatformState, type PlatformStore } from '../../stores/learning-platform.ts'
 import type { ProgressStore } from '../../stores/progress.ts'
-import { Cmi5Session } from './cmi5.ts'
-import { readLaunch } from './cmi5-launch.ts'
 import { follow, problemOf, type Follower, type FollowPorts } from './follow.ts'
-import { scormSession } from './scorm.ts'
-import { findApi } from './scorm-api.ts'
-import { OPEN_AGAIN, PlatformError, type Session } from './session.ts'
-import { keptVisit } from './visit.ts'
+import { remoteSession } from './hosted/remote-session.ts'
+import { ownSession } from './own-session.ts'
+import type { Session } from './session.ts'
 
 /** `tabs` must be a channel of its own: a channel does not hear its own messages, such as that a draft was saved. */
 type PagePorts = Omit<FollowPorts, 'platform' | 'versions' | 'goTo'>
@@ -33,15 +29,28 @@ export interface Platform {
 const WAIT_MS = 4000
 
 /**
- * Connects to the learning platform around this page, for a course built with `faultline build --lms`. `course` tells
- * courses apart.
+ * Connects to the learning platform around this page, as its tag `learning-platform` describes it
+ * (src/cli/site/page.ts): directly in a package, and through the launcher on a hosted site.
  */
-export function openPlatform(kind: string, course: string): Platform {
+export async function connect({ content, dataset }: HTMLMetaElement): Promise<Platform> {
+  const { course = '', origins = '' } = dataset
+  if (content !== 'hosted') return openPlatform(() => ownSession(content), course)
+  const open = await remoteSession(window, origins.split(' ')).then(
+    (session) => () => session,
+    (error: unknown) => () => {
+      throw error
+    },
+  )
+  return openPlatform(open, course)
+}
+
+/** `course` tells courses apart. */
+export function openPlatform(open: () => Session, course: string): Platform {
   const lesson = new URLSearchParams(location.search).get('lesson')
   const store: PlatformStore = createStore(() => initialPlatformState(lesson))
   let session: Session
   try {
-    session = kind === 'cmi5' ? ofCmi5() : ofScorm()
+    session = open()
   } catch (error) {
     const problem = problemOf(error, 'connection', () => {})
     // Without a learner, the work is stored under no name, and a later visit does not find it.
@@ -63,10 +72,19 @@ export function openPlatform(kind: string, course: string): Platform {
     store,
     follow(cards, progress, ports) {
       const reported = cards.filter(({ id }) => lesson === null || id === lesson)
+      if (reported.length === 0) {
+        const reason = `It has opened the lesson ${lesson}, which this site no longer has. Please tell your instructor.`
+        store.setState({ problem: { missing: 'connection', reason, retry: null } })
+        // Some platforms mark a visit that ends without a status as completed.
+        return session.begin().then(
+          () => {},
+          () => {},
+        )
+      }
       const { restored, send } = (follower = follow(session, reported, progress, {
         ...ports,
         platform: store,
-        goTo: (address) => location.assign(address),
+        goTo: session.leave ?? ((address) => location.assign(address)),
         versions: {
           read: () => readJson(key),
           write: (value) => attempt((storage) => storage.setItem(key, JSON.stringify(value))),
@@ -97,45 +115,4 @@ function persistWhenNeeded(store: PlatformStore): void {
       /* The page has already advised a backup. */
     })
   })
-}
-
-function ofScorm(): Session {
-  const api = findApi(window)
-  if (api === null) throw new PlatformError(`This page was opened outside it. ${OPEN_AGAIN}`)
-  return scormSession(api, { now: () => performance.now(), isOpen: () => findApi(window) !== null, isReachable })
-}
-
-/**
- * A SCORM package has the same origin as its platform, so any response for one of its files shows that the server is
- * there.
- */
-async function isReachable(): Promise<boolean> {
-  // Apps play downloaded packages offline, and send the results later.
-  if (!location.protocol.startsWith('http')) return true
-  const request = {
-    method: 'HEAD',
-    cache: 'no-store',
-    redirect: 'manual',
-    signal: AbortSignal.timeout(20_000),
-  } as const
-  return fetch('index.html', request).then(
-    () => true,
-    () => false,
-  )
-}
-
-function ofCmi5(): Session {
-  const launch = readLaunch(location.search)
-  return new Cmi5Session(launch, {
-    fetch: (...asked) => fetch(...asked),
-    visit: keptVisit(launch.fetch, () => sessionStorage),
-    now: () => Date.now(),
-    newUuid,
-  })
-}
-
-/** Not crypto.randomUUID: that exists on secure origins only. */
-function newUuid(): string {
-  const hex = toHex(crypto.getRandomValues(new Uint8Array(16)))
-  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20)}`
 }

@@ -26,6 +26,10 @@ export interface Session {
   /** Returns how many characters `save` accepts. `wanted` spares asking the platform if any would accept that many. */
   room(wanted: number): number
   save(resumeData: string): Promise<void>
+  /** For a session in another window, which `end` may not reach: tells it beforehand what is unsaved. */
+  stage?(unsaved?: string): void
+  /** For a session in another window: takes that window to the return address. */
+  leave?: () => void
   /**
    * Ends the visit when the page closes, after a last attempt to save `unsaved`. Nothing can be reported after that.
    */

@@ -1,5 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { openPlatform } from '../../../../src/page/app/lms/open.ts'
+import { openPlatform as open } from '../../../../src/page/app/lms/open.ts'
+import { ownSession } from '../../../../src/page/app/lms/own-session.ts'
+
+const openPlatform = (kind: string, course: string) => open(() => ownSession(kind), course)
 
 afterEach(() => {
   vi.unstubAllGlobals()

@@ -1,0 +1,17 @@
+import path from 'node:path'
+import type { Plugin } from 'vite'
+import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
+import { LAUNCHER_SCRIPT } from '../../src/cli/lms/launcher.ts'
+import { ROOT } from '../../src/cli/system/paths.ts'
+
+const ENTRY = path.join(ROOT, 'src/page/app/lms/hosted/launcher.ts')
+
+/** Makes the script of the small packages that open a hosted site (`faultline build --hosted-at`). */
+export function launcher(): Plugin {
+  return {
+    name: 'faultline:launcher',
+    async generateBundle() {
+      this.emitFile({ type: 'asset', fileName: LAUNCHER_SCRIPT, source: await bundleWorker(ENTRY) })
+    },
+  }
+}
