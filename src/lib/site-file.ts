@@ -24,7 +24,7 @@ export const nameInSite = ({ path, gz, xz }: Pick<SiteFile, 'path' | 'gz' | 'xz'
 /** Returns the file's address relative to its manifest. A cache may keep it for ever. */
 export const addressOf = (file: SiteFile): string => `${nameInSite(file)}?v=${file.sha256.slice(0, 12)}`
 
-/** Tells a learner that the site lacks something, and what to do. */
+/** Tells a learner that the site lacks something, and what to do. It ends other messages, so it has no full stop. */
 export const leftOutMessage = (what: string): string =>
   `This site was built without ${what}, which none of its lessons needs. ` +
-  'Ask your instructor to build it with `faultline build --everything`.'
+  'Ask your instructor to build it with `faultline build --everything`'

@@ -16,11 +16,15 @@ export interface OptionalPart {
   onlyFromPackages?: boolean
 }
 
-/** The larger libraries that plain web services do not import. The editor has their sources in a second archive. */
+/**
+ * The larger libraries that plain web services do not import, and those that only other libraries do. In a package, the
+ * editor has their sources in a second archive.
+ */
 export const FURTHER_LIBRARIES = `
   aio_pika aiohttp aiokafka aiormq alembic asyncpg aws_lambda_powertools azure boto3 botocore cloudevents dns ecdsa
   faststream flask google jose mako markdown_it nats opentelemetry pamqp passlib psycopg psycopg2 psycopg_pool pyasn1
   pygments redis rich rich_toolkit rsa s3transfer sqlalchemy sqlmodel typer werkzeug
+  attr attrs charset_normalizer click dateutil httpcore idna multidict packaging python_multipart urllib3 wrapt yarl
 `
   .trim()
   .split(/\s+/)

@@ -9,6 +9,7 @@ import { SOURCES, splitSources, storedZip, type Entry } from './split-sources.ts
 import { storeAs, storeGzipped } from './store-file.ts'
 
 const RUFF = 'ruff_wasm_bg.wasm'
+const PYRIGHT = 'pyright.js'
 
 /** Writes the editor's large files into a site's folder editor/, each once. */
 export async function packEditor(editor: string, folder: string, packing: Packing): Promise<void> {
@@ -19,20 +20,22 @@ export async function packEditor(editor: string, folder: string, packing: Packin
     const xz = target === 'platform' && (await xzOf?.({ name, bytes, isMemory: false }))
     return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file)
   }
-  const archives: (SiteFile | Promise<SiteFile>)[] = []
+  const files: (SiteFile | Promise<SiteFile>)[] = []
   if (target === 'platform') {
     // Compressed as a whole, the sources are half the size. The editor then holds them uncompressed.
     const { common, further } = splitSources(sources!)
     const part = partOf(FURTHER_SOURCES, leftOut)
-    archives.push(
+    files.push(
       store(SOURCES, storedZip(common)),
       part ? storeStandIns(further, leftOutMessage(part.name), folder) : store(FURTHER_SOURCES, storedZip(further)),
+      store(PYRIGHT, fs.readFileSync(path.join(editor, PYRIGHT))),
     )
+    fs.rmSync(path.join(folder, PYRIGHT), { force: true })
   } else {
     writeAtomic(path.join(folder, SOURCES), sources!)
-    archives.push(describe(SOURCES, sources!))
+    files.push(describe(SOURCES, sources!))
   }
-  const manifest: EditorManifest = { files: await Promise.all([...archives, store(RUFF, ruff!)]) }
+  const manifest: EditorManifest = { files: await Promise.all([...files, store(RUFF, ruff!)]) }
   writeAtomic(path.join(folder, 'manifest.json'), JSON.stringify(manifest))
 }
 
@@ -52,7 +55,7 @@ const describe = (name: string, bytes: Uint8Array): SiteFile => ({
  */
 function storeStandIns(modules: readonly Entry[], reason: string, folder: string): Promise<SiteFile> {
   const stub = strToU8(
-    `"""You can import and run this library. ${reason}"""\nfrom typing import Any\n\ndef __getattr__(name: str) -> Any: ...\n`,
+    `"""You can import and run this library. ${reason}."""\nfrom typing import Any\n\ndef __getattr__(name: str) -> Any: ...\n`,
   )
   const names = modules.flatMap(([name]) => (/\.pyi?$/.test(name) ? name.replace(/\.py$/, '.pyi') : []))
   const archive = storedZip(names.map((name) => [name, stub]))

@@ -2,7 +2,7 @@ import { contentOf } from '../../../../lib/decompress.ts'
 import { addressOf, type EditorManifest } from '../../../../lib/site-file.ts'
 
 /** Downloads the editor's large files whose names have this ending. `at`: the address of their folder. */
-export async function editorFiles(at: string, ending: '.zip' | '.wasm'): Promise<Uint8Array[]> {
+export async function editorFiles(at: string, ending: '.zip' | '.wasm' | '.js'): Promise<Uint8Array<ArrayBuffer>[]> {
   const { files } = (await (await get(`${at}manifest.json`)).json()) as EditorManifest
   return Promise.all(
     files

@@ -25,9 +25,13 @@ self.onmessage = ({ data }: MessageEvent<ToServer>) => {
 const post = (message: FromServer) => self.postMessage(message)
 
 async function start({ port, at, files, added }: Extract<ToServer, { kind: 'start' }>): Promise<void> {
-  const [module, [sources, ...more]] = await Promise.all([
-    import(/* @vite-ignore */ `${at}pyright.js`) as Promise<PyrightModule>,
-    editorFiles(at, '.zip'),
-  ])
+  const [module, [sources, ...more]] = await Promise.all([loadPyright(at), editorFiles(at, '.zip')])
   pyright = startPyright(module, port, new Libraries(sources!, [...more, ...added]), files)
+}
+
+/** A package for a learning platform has the script compressed, and a site as it is. */
+async function loadPyright(at: string): Promise<PyrightModule> {
+  const [code] = await editorFiles(at, '.js')
+  const address = code ? URL.createObjectURL(new Blob([code], { type: 'text/javascript' })) : `${at}pyright.js`
+  return import(/* @vite-ignore */ address) as Promise<PyrightModule>
 }
