@@ -143,7 +143,14 @@ test('[K15] through a package that opens the hosted site, the score and the work
   browser,
 }) => {
   platform.launch = launches.hosted
+  // The first browser gives the frame no storage, as if it blocked third-party cookies.
+  await context.addInitScript(() => {
+    indexedDB.open = () => {
+      throw new DOMException('denied', 'SecurityError')
+    }
+  })
   const { page, course } = await enter(context)
+  await expect(barOf(course)).toContainText('only your learning platform keeps your work')
   await course.getByTestId('editor').locator('.view-lines').click()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.type('# written at home\n')

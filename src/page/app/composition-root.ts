@@ -72,7 +72,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
   const place = new URL('.', document.baseURI).pathname
   // Courses on one host share the browser's storage, and lessons of two may have the same names.
   const owner = platform?.learner ?? (title === '' || place === '/' ? '' : place)
-  const database = openDatabase(owner, place)
+  const database = platform?.database ?? openDatabase(owner, place)
   const host = hostAddress(location.search)
   const runtime = lazyRuntime(() => ownRuntime(host))
   const elsewhere = new Map<Place, SandboxRuntime>()

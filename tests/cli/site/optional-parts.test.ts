@@ -6,7 +6,12 @@ import { lesson } from '../../page/stores/fakes.ts'
 const leftOutOf = (change: Partial<Lesson>, isPackage = true): string[] =>
   unneededParts([lesson, { ...lesson, ...change }], { isPackage }).flatMap(({ paths }) => paths)
 
-const OF_SITES = ['optional/postgres/', 'optional/onnxruntime/', 'optional/memory/database.bin']
+const OF_SITES = [
+  'optional/postgres/',
+  'optional/onnxruntime/',
+  'optional/memory/database.bin',
+  'optional/memory/service.bin',
+]
 
 it('[K14] a site of plain lessons keeps every Python package, and a package leaves out more', () => {
   expect(leftOutOf({}, false)).toEqual(OF_SITES)

@@ -1,9 +1,11 @@
 import { createStore } from 'zustand/vanilla'
 import type { LessonCard } from '../../../contract/lesson.ts'
+import { openDatabase, type Database } from '../../stores/persist/database.ts'
 import { attempt, readJson } from '../../stores/persist/storage.ts'
 import { initialPlatformState, type PlatformStore } from '../../stores/learning-platform.ts'
 import type { ProgressStore } from '../../stores/progress.ts'
 import { follow, problemOf, type Follower, type FollowPorts } from './follow.ts'
+import { memoryDatabase } from './hosted/memory-database.ts'
 import { remoteSession } from './hosted/remote-session.ts'
 import { ownSession } from './own-session.ts'
 import type { Session } from './session.ts'
@@ -18,6 +20,8 @@ export interface Platform {
    */
   learner: string
   store: PlatformStore
+  /** Takes the place of the browser's own, if that is blocked. */
+  database?: Database
   /**
    * Keeps the platform up to date from now on. Resolves when the page should appear: usually with the learner's work
    * restored.
@@ -35,17 +39,28 @@ const WAIT_MS = 4000
 export async function connect({ content, dataset }: HTMLMetaElement): Promise<Platform> {
   const { course = '', origins = '' } = dataset
   if (content !== 'hosted') return openPlatform(() => ownSession(content), course)
-  const open = await remoteSession(window, origins.split(' ')).then(
-    (session) => () => session,
-    (error: unknown) => () => {
+  let session: Session
+  try {
+    session = await remoteSession(window, origins.split(' '))
+  } catch (error) {
+    return openPlatform(() => {
       throw error
-    },
-  )
-  return openPlatform(open, course)
+    }, course)
+  }
+  const stored = await openDatabase(ownerOf(course, session))
+    .progress.load()
+    .catch(() => null)
+  return openPlatform(() => session, course, { hasStorage: stored !== null })
 }
 
+const ownerOf = (course: string, { learner }: Session): string => `${course} ${learner}`
+
+const withoutStorage = (): string =>
+  'This browser blocks storage here, so only your learning platform keeps your work, and drills and exams cannot be ' +
+  `resumed. To keep a copy in the browser, allow third-party cookies for ${location.host}.`
+
 /** `course` tells courses apart. */
-export function openPlatform(open: () => Session, course: string): Platform {
+export function openPlatform(open: () => Session, course: string, { hasStorage = true } = {}): Platform {
   const lesson = new URLSearchParams(location.search).get('lesson')
   const store: PlatformStore = createStore(() => initialPlatformState(lesson))
   let session: Session
@@ -65,11 +80,12 @@ export function openPlatform(open: () => Session, course: string): Platform {
   window.addEventListener('pageshow', ({ persisted }) => {
     if (persisted) location.reload()
   })
-  const learner = `${course} ${session.learner}`
-  const key = `faultline:draft-versions:${learner}`
+  const learner = ownerOf(course, session)
+  if (!hasStorage) store.setState({ notes: [withoutStorage()] })
   return {
     learner,
     store,
+    ...(!hasStorage && { database: memoryDatabase() }),
     follow(cards, progress, ports) {
       const reported = cards.filter(({ id }) => lesson === null || id === lesson)
       if (reported.length === 0) {
@@ -85,10 +101,7 @@ export function openPlatform(open: () => Session, course: string): Platform {
         ...ports,
         platform: store,
         goTo: session.leave ?? ((address) => location.assign(address)),
-        versions: {
-          read: () => readJson(key),
-          write: (value) => attempt((storage) => storage.setItem(key, JSON.stringify(value))),
-        },
+        versions: hasStorage ? storedVersions(learner) : versionsInMemory(),
       }))
       window.addEventListener('online', () => void send())
       // Phones kill hidden pages without a word.
@@ -104,6 +117,20 @@ export function openPlatform(open: () => Session, course: string): Platform {
       ])
     },
   }
+}
+
+function storedVersions(learner: string): FollowPorts['versions'] {
+  const key = `faultline:draft-versions:${learner}`
+  return {
+    read: () => readJson(key),
+    write: (value) => attempt((storage) => storage.setItem(key, JSON.stringify(value))),
+  }
+}
+
+/** The versions describe the drafts, so they must not outlive them. */
+function versionsInMemory(): FollowPorts['versions'] {
+  let versions: unknown
+  return { read: () => versions, write: (value) => void (versions = structuredClone(value)) }
 }
 
 /** Asks the browser not to evict its storage once that holds the only copy of some work. Firefox asks the learner. */
