@@ -4,6 +4,7 @@ import type { BrowserContext, FrameLocator } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
+import { HELLO } from '../../src/page/app/lms/hosted/protocol.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { isCompleteInMoodle, launchValues, moodleGrade, type Track } from '../page/app/lms/moodle.ts'
 import { SLOW } from './page.ts'
@@ -178,9 +179,11 @@ test('[K15] a launcher talks to no other origin than its site, and says what to 
   await context.route(`${hostedSite}platform.html`, (route) =>
     route.fulfill({ contentType: 'text/html', body: `<script>location.replace('${moved}platform.html')</script>` }),
   )
+  await context.route(`${moved}platform.html`, (route) =>
+    route.fulfill({ contentType: 'text/html', body: `<script>parent.postMessage('${HELLO}', '*')</script><p>Sent` }),
+  )
   const { page, course } = await launch(context)
-  await expect(barOf(course)).toContainText('This page was opened outside it.', SLOW)
-  await expect(page.frameLocator('iframe').getByRole('alert')).toContainText('does not redirect to another host')
-  await expect(page.frameLocator('iframe').getByRole('alert')).toBeVisible()
+  await expect(course.getByText('Sent')).toBeAttached()
+  await expect(page.frameLocator('iframe').getByRole('alert')).toContainText('redirect to another host', SLOW)
   expect(await page.evaluate('API.isNotInitialized()')).toBe(true)
 })
