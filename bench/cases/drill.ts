@@ -23,6 +23,7 @@ export const bench: Bench = {
   measure: (_rounds, minutes = 1) =>
     withSite(async (context, url) => {
       const page = context.pages()[0]!
+      await page.addInitScript(downloadAsBlobs)
       await page.goto(`${url}#/sitting/${DRILL}`)
       await page.getByLabel(/^Seed/).fill('7')
       await page.getByRole('button', { name: 'Begin' }).click()
@@ -66,5 +67,17 @@ async function withEditorInUse(context: BrowserContext): Promise<Record<string, 
   return {
     in_use_mb: rounded(after.sandbox.mb + after.page.mb),
     in_use_percent_of_core: rounded((100_000 * seconds) / IN_USE),
+  }
+}
+
+/**
+ * Under Playwright, the page's process keeps a copy of each response that it reads as a stream: 60 MB that a
+ * candidate's browser does not keep. It keeps none of a response that is read as a blob.
+ */
+function downloadAsBlobs(): void {
+  const { fetch } = globalThis
+  globalThis.fetch = async (address, options) => {
+    const response = await fetch(address, options)
+    return response.ok && response.url.includes('.gz?') ? new Response(await response.blob()) : response
   }
 }

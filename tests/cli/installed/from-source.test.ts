@@ -71,9 +71,7 @@ describe("the address of Faultline's repository", () => {
     // The same sandbox gives the same event logs, wherever it was built.
     const unpacked = path.join(temp, 'cache', 'faultline', 'unpacked')
     const manifest = listFiles(unpacked).find((name) => name.endsWith('public/sandbox/manifest.json'))!
-    expect(imageFiles(path.join(unpacked, manifest))).toEqual(
-      imageFiles(path.join(IMAGE, 'manifest.json')),
-    )
+    expect(imageFiles(path.join(unpacked, manifest))).toEqual(imageFiles(path.join(IMAGE, 'manifest.json')))
   })
 })
 
