@@ -321,6 +321,11 @@ export const SUITES: Suite[] = [
     ),
     dependsOn: [...LAB, ...PAGE, 'lessons', 'src/course/lesson'],
   },
+  {
+    name: 'browser-lab-panels',
+    files: ['tests/browser/panel-*.spec.ts', 'tests/browser/page-idle.spec.ts', 'tests/browser/page-terminal.spec.ts'],
+    dependsOn: [...LAB, ...PAGE, 'lessons', 'src/course/lesson'],
+  },
   // The last row includes all pages that no other row names.
   {
     name: 'browser-pages',
