@@ -14,8 +14,15 @@ const inFolder = (page: Page, name: string) =>
     let at = await (await navigator.storage.getDirectory()).getDirectoryHandle('shop')
     const parts = wanted.split('/')
     for (const part of parts.slice(0, -1)) at = await at.getDirectoryHandle(part)
-    const file = await at.getFileHandle(parts.at(-1)!).catch(() => null)
-    return file === null ? '' : (await file.getFile()).text()
+    for (;;) {
+      const file = await at.getFileHandle(parts.at(-1)!).catch(() => null)
+      try {
+        return file === null ? '' : await (await file.getFile()).text()
+      } catch (error) {
+        // The page has replaced the file in the middle of this read.
+        if (!['NotFoundError', 'NotReadableError'].includes((error as DOMException).name)) throw error
+      }
+    }
   }, name)
 
 const put = (page: Page, name: string, text: string) =>
