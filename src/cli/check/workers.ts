@@ -6,7 +6,7 @@ import { createProcessRuntime } from '../sandbox/index.ts'
  * caches and garbage from earlier tasks, and WebAssembly memory never shrinks. The limit is lower before a new lesson,
  * which gains nothing from the caches and adds the most.
  */
-const MAX_BYTES = { sameLesson: 1100e6, newLesson: 800e6 }
+const MAX_BYTES = { sameLesson: 1000e6, newLesson: 700e6 }
 
 /** Makes a sandbox, which reports its resident memory in bytes after each task. */
 type Make = (onMemory: (bytes: number) => void) => SandboxRuntime
