@@ -59,7 +59,7 @@ const PARTS: readonly OptionalPart[] = [
     name: 'the libraries for serverless functions (boto3 and others)',
     paths: ['cloud.zip'],
     mentioned:
-      /boto3|botocore|\baws|azure|serverless|mangum|functions.framework|jmespath|s3transfer|simplejson|snapshot.restore/i,
+      /boto3|botocore|\baws([-_:]| ?lambda)|azure|serverless|mangum|functions.framework|jmespath|s3transfer|simplejson|snapshot.restore/i,
     onlyFromPackages: true,
   },
   {

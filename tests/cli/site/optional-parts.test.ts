@@ -29,3 +29,7 @@ it.each<[string, Partial<Lesson>]>([
 ])('[K14] %s stays for a lesson with %j', (path, change) => {
   expect(leftOutOf(change)).not.toContain(path)
 })
+
+it('[K14] a lesson that only cites AWS does not need its libraries', () => {
+  expect(leftOutOf({ summary: 'See the AWS Builders’ Library at https://aws.amazon.com/.' })).toContain('cloud.zip')
+})
