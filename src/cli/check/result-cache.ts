@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import v8 from 'node:v8'
@@ -6,7 +5,7 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import type { OutsideRequest, OutsideWorld } from '../../contract/world.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { sayOnce } from '../print.ts'
-import { writeAtomic } from '../system/files.ts'
+import { sha256, writeAtomic } from '../system/files.ts'
 
 /** When the cache is larger than this many bytes, the entries that were used least recently are deleted. */
 const MAX_BYTES = 100e6
@@ -69,11 +68,11 @@ export function trimCache(folder: string, maxBytes = MAX_BYTES): void {
 
 function digestOf(value: unknown): string {
   const plain = (_key: string, part: unknown): unknown => {
-    if (part instanceof Uint8Array) return { bytes: createHash('sha256').update(part).digest('hex') }
+    if (part instanceof Uint8Array) return { bytes: sha256(part) }
     if (part instanceof Map || part instanceof Set) return [...part]
     return part instanceof RegExp ? String(part) : part
   }
-  return createHash('sha256').update(JSON.stringify(value, plain)).digest('hex')
+  return sha256(JSON.stringify(value, plain))
 }
 
 const outcomeOf = (response: ReturnType<OutsideWorld>): Promise<string> =>
