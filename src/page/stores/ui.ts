@@ -14,6 +14,8 @@ export type LogSource =
 /** The part of the page that a phone shows in full height. */
 export type Sheet = 'prose' | 'code' | 'panels'
 
+export type MetricsView = 'services' | 'explore' | 'dashboards' | 'alerts'
+
 /** A request in the panel Traces: its number there, and the name of its log. */
 interface TracedRequest {
   span: number
@@ -31,6 +33,7 @@ export interface UiState {
   logRequest: TracedRequest | null
   /** The selected request in the traces. */
   traced: TracedRequest | null
+  metricsView: MetricsView
   /** The moment that the panels show; null means now. */
   cursor: Ns | null
   /** The visible part of the time bar; null means all of it. */
@@ -52,6 +55,8 @@ export interface UiState {
   selectRequest(request: TracedRequest | null): void
   /** Shows a request in the traces. */
   showTrace(request: TracedRequest): void
+  /** Opens the Metrics panel at one of its views. */
+  showMetrics(view: MetricsView): void
   /** Shows an event: selects it and moves the cursor to it. */
   select(seq: number, t: Ns): void
   setCursor(cursor: Ns | null): void
@@ -80,6 +85,7 @@ export function createUi(): UiStore {
       logFilter: '',
       logRequest: null,
       traced: null,
+      metricsView: 'services',
       savedRequest: null,
       reveal: null,
       sheet: 'prose',
@@ -99,6 +105,7 @@ export function createUi(): UiStore {
         }),
       selectRequest: (traced) => set({ traced }),
       showTrace: (traced) => set({ traced, range: null, panel: 'traces', ...ask('panels') }),
+      showMetrics: (metricsView) => set({ metricsView, panel: 'metrics', ...ask('panels') }),
       select: (selectedSeq, t) => set({ selectedSeq, cursor: t }),
       setCursor: (cursor) => set({ cursor }),
       setRange: (range) => set({ range }),

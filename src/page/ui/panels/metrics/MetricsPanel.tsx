@@ -1,5 +1,7 @@
 import { ChartNoAxesCombined } from 'lucide-react'
 import type { ComponentType } from 'react'
+import { useLessonStores, useUi } from '../../../stores/index.ts'
+import type { MetricsView } from '../../../stores/ui.ts'
 import { useMoment, type Moment } from '../shared-state/moment.ts'
 import { Chips, fieldStyles } from '../parts/fields.tsx'
 import { NothingYet } from '../parts/NothingYet.tsx'
@@ -8,11 +10,10 @@ import { Answers } from './ask/use-answer.tsx'
 import { Crosshairs } from '../charts/crosshair.tsx'
 import { DashboardsView, useHasGrafana } from './dashboards/DashboardsView.tsx'
 import { ExploreBar, ExploreView } from './explore/ExploreView.tsx'
-import { useMemory, type Memory } from './memory.ts'
 import styles from './MetricsPanel.module.css'
 import { ServicesView } from './services/ServicesView.tsx'
 
-const VIEWS: readonly { id: Memory['view']; title: string; View: ComponentType<{ moment: Moment }> }[] = [
+const VIEWS: readonly { id: MetricsView; title: string; View: ComponentType<{ moment: Moment }> }[] = [
   { id: 'services', title: 'Services', View: ServicesView },
   { id: 'explore', title: 'Explore', View: ExploreView },
   { id: 'alerts', title: 'Alerts', View: AlertsView },
@@ -22,8 +23,9 @@ const VIEWS: readonly { id: Memory['view']; title: string; View: ComponentType<{
 /** How the services do over time. */
 export function MetricsPanel() {
   const moment = useMoment()
-  const [{ view }, remember] = useMemory()
-  const has: Partial<Record<Memory['view'], boolean>> = { alerts: useHasAlerts(moment), dashboards: useHasGrafana() }
+  const { ui } = useLessonStores()
+  const view = useUi((state) => state.metricsView)
+  const has: Partial<Record<MetricsView, boolean>> = { alerts: useHasAlerts(moment), dashboards: useHasGrafana() }
   const views = VIEWS.filter(({ id }) => has[id] !== false)
   const { id: current, View } = views.find(({ id }) => id === view) ?? views[0]!
   if (moment.events.length === 0) {
@@ -47,7 +49,7 @@ export function MetricsPanel() {
               label="View"
               choices={views}
               pressed={(id) => id === current}
-              onToggle={(id) => remember({ view: id as Memory['view'] })}
+              onToggle={(id) => ui.setState({ metricsView: id as MetricsView })}
             />
             {current === 'explore' && <ExploreBar moment={moment} />}
           </div>

@@ -7,7 +7,6 @@ import { useLessonStores, type LessonStores } from '../../../stores/index.ts'
  * front.
  */
 export interface Memory {
-  view: 'services' | 'explore' | 'alerts' | 'dashboards'
   expression: string
   isTable: boolean
   /** The process of a Prometheus, '' for the network's view; null: the first there is. */
@@ -25,7 +24,6 @@ export function useMemory(): [Memory, (change: Partial<Memory>) => void] {
     memories.set(
       stores,
       (memory = createStore<Memory>(() => ({
-        view: 'services',
         expression: '',
         isTable: false,
         source: null,
