@@ -21,14 +21,10 @@ test('[U16] by keyboard alone: break, look, go back, fix, prove', async ({ page 
     await page.keyboard.press('Escape')
     await expect(page.getByRole('button', { name: /^Service payments.*crashed/ })).toBeVisible(SLOW)
   }
-  const ask = async () => {
-    await page.getByLabel('Address').focus()
-    await page.keyboard.press('Shift+Enter')
-  }
 
   // Break the service.
   await crash()
-  await ask()
+  await page.getByLabel('Address').press('Shift+Enter')
   await expect(page.getByRole('heading', { name: '500 Internal Server Error' })).toBeVisible(SLOW)
 
   // Look at the moment before the crash. This does not disturb the run.
@@ -60,7 +56,7 @@ test('[U16] by keyboard alone: break, look, go back, fix, prove', async ({ page 
 
   // Prove it: the same request now gives another result.
   await crash()
-  await ask()
+  await page.getByRole('button', { name: 'Send again' }).press('Enter')
   await expect(page.getByRole('heading', { name: '200 OK' })).toBeVisible(SLOW)
   await expect(page.getByText(/GET \/orders\/o-1 to orders: 200 OK now, 500 Internal Server Error there/)).toBeVisible()
   await page.getByRole('button', { name: 'Bring it back' }).focus()

@@ -240,6 +240,7 @@ test('a request is sent and its answer shown, with the call that it caused', asy
   await expect(page.getByRole('heading', { name: '201 Created' })).toBeVisible()
   await expect(page.getByLabel('Body', { exact: true }).last()).toContainText('"state": "paid"')
   await expect(page.getByText('Downstream calls')).toBeVisible()
+  await page.getByRole('button', { name: 'Edit the request' }).click()
   await page.getByLabel('Address').fill('orders/1')
   await page.getByRole('button', { name: 'Send', exact: true }).click()
   await expect(page.getByRole('alert')).toContainText('is no address')

@@ -90,8 +90,11 @@ export interface RunState {
   applyEdits(): Promise<readonly string[]>
   /** Sends a command into the run. Returns false if nothing runs. */
   send(command: WorldCommand): boolean
-  /** Sends an HTTP request as the learner's own client. Returns its id, or '' if nothing runs. */
-  request(request: Omit<HttpRequest, 'id'>): string
+  /**
+   * Sends an HTTP request as the learner's own client. Returns its id, or '' if nothing runs. The further requests of a
+   * burst have the ids `ID+1`, `ID+2` and so on.
+   */
+  request(request: Omit<HttpRequest, 'id'>, times?: number): string
   /** Sends a query to a database, in the learner's own session. Returns false if nothing runs. */
   query(process: string, sql: string): boolean
   /** Connects to a service of the lab as a program on the learner's machine would. Returns null if nothing runs. */

@@ -296,9 +296,12 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
         return true
       },
 
-      request(request) {
+      request(request, times = 1) {
         const id = ports.newId()
-        return get().send({ type: 'http', request: { ...request, id } }) ? id : ''
+        const send = (suffix: string) => get().send({ type: 'http', request: { ...request, id: id + suffix } })
+        if (!send('')) return ''
+        for (let i = 1; i < times; i++) send(`+${i}`)
+        return id
       },
 
       query: (process, sql) => get().send({ type: 'query', process, id: ports.newId(), sql }),

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Ns, PanelId } from './contract.ts'
 import type { LeftRun } from './left-run.ts'
 
@@ -38,8 +39,8 @@ export interface UiState {
   cursor: Ns | null
   /** The visible part of the time bar; null means all of it. */
   range: readonly [Ns, Ns] | null
-  /** Name of the lesson's saved request that the HTTP client shows; set by links in the prose. */
-  savedRequest: string | null
+  /** The last request that the learner asked to send. `isQueued`: it is waiting for its service to start. */
+  sending: { request: SavedRequest; isQueued: boolean } | null
   /** A place in the code to show; `nonce` distinguishes two equal requests. */
   reveal: { path: string; line: number; nonce: number } | null
   sheet: Sheet
@@ -67,7 +68,7 @@ export interface UiState {
   showCheck(source: Omit<Extract<LogSource, { kind: 'check' }>, 'kind'>, t: Ns, seq?: number): void
   /** Shows a run that the learner left in the panels, at its end. */
   showLeft(run: LeftRun): void
-  showRequest(name: string): void
+  setSending(request: SavedRequest, isQueued: boolean): void
   revealCode(path: string, line: number): void
 }
 
@@ -86,7 +87,7 @@ export function createUi(): UiStore {
       logRequest: null,
       traced: null,
       metricsView: 'services',
-      savedRequest: null,
+      sending: null,
       reveal: null,
       sheet: 'prose',
       asked: 0,
@@ -120,7 +121,7 @@ export function createUi(): UiStore {
           ...ask('panels'),
         }),
       showLeft: (run) => set({ ...now, source: { kind: 'left', run } }),
-      showRequest: (savedRequest) => set({ savedRequest, panel: 'requests', ...ask('panels') }),
+      setSending: (request, isQueued) => set({ sending: { request, isQueued } }),
       revealCode: (path, line) =>
         set({ reveal: { path, line, nonce: (get().reveal?.nonce ?? 0) + 1 }, ...ask('code') }),
     }

@@ -12,16 +12,30 @@ function startIfDown({ run }: Stores): void {
   if (!isStarting(state) && state.status !== 'running' && state.status !== 'paused') void runAgain(run.getState, tell)
 }
 
+/** Sends a request into the running lab, whatever state its service is in. */
+export function sendNow({ run, ui }: Pick<LessonStores, 'run' | 'ui'>, saved: SavedRequest): void {
+  const { name: _name, times, ...request } = saved
+  ui.getState().setSending(saved, false)
+  run.getState().request(request, times)
+}
+
 /** Sends a request as soon as its service can accept it. Starts the lab if necessary. */
-export function sendWhenUp(stores: Stores, name: string, { times = 1, ...request }: Omit<SavedRequest, 'name'>): void {
-  const hostname = URL.canParse(request.url) ? new URL(request.url).hostname : ''
+export function sendWhenUp(stores: Pick<LessonStores, 'run' | 'ui'>, request: SavedRequest): void {
+  // A copy, so that the panel can tell one sending of a saved request from the next.
+  const saved = { ...request }
+  const hostname = URL.canParse(saved.url) ? new URL(saved.url).hostname : ''
+  const { setSending } = stores.ui.getState()
   startIfDown(stores)
   let told = () => {}
   const reach = whenUp(stores, hostname, (isUp) => {
     told()
-    for (let i = 0; isUp && i < times; i++) stores.run.getState().request(request)
+    if (isUp) sendNow(stores, saved)
+    else setSending(saved, false)
   })
-  if (reach === 'later') told = toastUntil(`“${name}” will be sent when ${hostname} is ready.`)
+  if (reach === 'later') {
+    setSending(saved, true)
+    told = toastUntil(`“${saved.name || saved.url}” will be sent when ${hostname} is ready.`)
+  }
   if (reach === 'never') toast('The lab did not start, so nothing was sent.')
 }
 

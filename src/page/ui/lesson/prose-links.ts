@@ -57,9 +57,8 @@ function showPanel(panel: string, { ui }: LessonStores): void {
 function sendSaved(name: string, { lesson, run, ui }: LessonStores): void {
   const saved = lesson.requests.find((request) => request.name === name)
   if (saved === undefined) return toast(`This lesson has no saved request “${name}”.`, 'failed')
-  ui.getState().showRequest(name)
-  const { name: _name, ...request } = saved
-  sendWhenUp({ run }, name, request)
+  ui.getState().showPanel('requests')
+  sendWhenUp({ run, ui }, saved)
 }
 
 /** Injects a saved fault, or clears it if it is active. The link shows which of the two it will do. */

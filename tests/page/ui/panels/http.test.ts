@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../../src/lib/time.ts'
 import {
@@ -9,6 +10,8 @@ import {
   type ProcessView,
 } from '../../../../src/views/reducers/index.ts'
 import { callLines } from '../../../../src/page/ui/panels/http/Calls.tsx'
+import { summariseBurst } from '../../../../src/page/ui/panels/http/burst.ts'
+import { asSaved, burstOf, requestOfEvent, targetOf } from '../../../../src/page/ui/panels/http/shown-request.ts'
 import { headersText, parseHeaders, urlProblem, withContentType } from '../../../../src/page/ui/panels/http/headers.ts'
 import { outcomeOf, sentRequests } from '../../../../src/page/ui/panels/http/history.ts'
 import { pretty } from '../../../../src/page/ui/panels/http/pretty.ts'
@@ -71,6 +74,48 @@ describe('history', () => {
     expect(outcome(s).kind).toBe('waiting')
     s.response(1900, 2000, a, 'client', 'orders', 503)
     expect(outcome(s)).toMatchObject({ kind: 'answered', status: 503, took: SECOND })
+  })
+
+  it('[U29] groups a burst, and counts its outcomes with the worst first', () => {
+    const s = script()
+    for (const [ms, id] of [
+      [0, 'a'],
+      [0, 'b'],
+      [1, 'b+1'],
+      [9, 'b+2'],
+      [9, 'b+3'],
+      [20, 'check-1'],
+      [20, 'check-2'],
+    ] as const)
+      send(s, ms, id)
+    s.response(30, 31, s.request(21, 22, 'client', 'orders', { request: 'b' }), 'client', 'orders')
+    s.response(40, 41, s.request(32, 33, 'client', 'orders', { request: 'b+2' }), 'client', 'orders', 503)
+    s.response(50, 51, s.request(42, 43, 'client', 'orders', { request: 'b+3' }), 'client', 'orders')
+    const { list } = sentRequests.apply(sentRequests.create(), s.events)
+    const burst = burstOf(list, list[2]!)
+    expect(burst.map(({ id }) => id)).toEqual(['b', 'b+1', 'b+2', 'b+3'])
+    expect(burstOf(list, list[6]!).map(({ id }) => id)).toEqual(['check-1', 'check-2'])
+    const { tallies, durations } = summariseBurst(burst, exchanges.apply(exchanges.create(), s.events))
+    expect(tallies.map(({ text, requests }) => `${requests.length} ${text}`)).toEqual([
+      '1 503 Service Unavailable',
+      '2 200 OK',
+      '1 waiting',
+    ])
+    expect(durations).toEqual([31e6, 32e6, 42e6])
+    expect(
+      requestOfEvent(
+        list,
+        s.events.findLast(({ kind }) => kind === 'http.request'),
+      )?.id,
+    ).toBe('b+3')
+  })
+
+  it('[U29] names a request after the saved one that it equals', () => {
+    const one = { name: 'One', method: 'GET', url: 'http://orders:8001/a?b=1', headers: [], body: '' }
+    const saved = [one, { ...one, name: 'Ten', times: 10 }]
+    expect([1, 10, 3].map((times) => asSaved({ ...one, times }, saved).name)).toEqual(['One', 'Ten', 'One'])
+    expect(asSaved({ ...one, method: 'PUT' }, saved).name).toBe('')
+    expect(targetOf(one.url)).toEqual({ service: 'orders', path: '/a?b=1' })
   })
 
   it('tells a failure before and after the request had arrived', () => {
@@ -144,11 +189,25 @@ describe('the exception behind an error response', () => {
 
 describe('pretty', () => {
   it('indents JSON and leaves the rest', () => {
-    expect(pretty('{"a":1}')).toBe('{\n  "a": 1\n}')
+    expect(pretty('{"a":1}')).toBe('{"a": 1}')
+    expect(pretty(`{"loc":["body","item"],"msg":"${'x'.repeat(70)}","ctx":{}}`)).toBe(
+      `{\n  "loc": ["body", "item"],\n  "msg": "${'x'.repeat(70)}",\n  "ctx": {}\n}`,
+    )
     expect(pretty('{broken')).toBe('{broken')
     expect(pretty('<b>x</b>')).toBe('<b>x</b>')
     expect(statusText(503)).toBe('503 Service Unavailable')
     expect(statusText(299)).toBe('299')
+  })
+
+  it('changes nothing but the white space between tokens', () => {
+    expect(pretty('{"2":1.0,"1":12345678901234567890}')).toBe('{"2": 1.0, "1": 12345678901234567890}')
+    fc.assert(
+      fc.property(fc.array(fc.jsonValue()), fc.constantFrom(0, 4), (value, indent) => {
+        const text = JSON.stringify(value, null, indent)
+        expect(JSON.parse(pretty(text))).toEqual(JSON.parse(text))
+      }),
+      { seed: 1 },
+    )
   })
 })
 

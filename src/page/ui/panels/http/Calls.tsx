@@ -9,7 +9,7 @@ import {
   type Exchange,
   type ExchangeLookup,
 } from '../../../../views/reducers/index.ts'
-import styles from './HttpPanel.module.css'
+import styles from './Responses.module.css'
 
 const SHOWN = 20
 

@@ -4,10 +4,10 @@ import { Button } from '../../design/index.ts'
 import { useMoment, useWholeView } from '../shared-state/moment.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
 import { usePlaces } from '../parts/code-references.ts'
-import styles from './HttpPanel.module.css'
+import styles from './Responses.module.css'
 
 /** Names the exception that caused an error response, and the line that raised it. */
-export default function ExceptionNote({ exchange }: { exchange: Exchange }) {
+export function ExceptionNote({ exchange }: { exchange: Exchange }) {
   const { ui } = useLessonStores()
   const places = usePlaces()
   const traceback = tracebackOf(exchange, useWholeView(logs, useMoment()))
@@ -29,10 +29,10 @@ export default function ExceptionNote({ exchange }: { exchange: Exchange }) {
         )}
         :
       </p>
-      <code>{exceptionIn(text)}</code>
-      <Button size="sm" onPress={() => ui.getState().showLogs(process)}>
+      <Button size="sm" variant="quiet" onPress={() => ui.getState().showLogs(process)}>
         Open the logs
       </Button>
+      <code>{exceptionIn(text)}</code>
     </div>
   )
 }

@@ -1,107 +1,136 @@
-import { Radio } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { History, Radio } from 'lucide-react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { SavedRequest } from '../../../../contract/lesson.ts'
 import { useLesson, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
-import { clockText, durationText, exchanges, exchangesAt } from '../../../../views/reducers/index.ts'
-import { classes, Mark } from '../../design/index.ts'
-import { useLabStatus, useMoment, useWholeView } from '../shared-state/moment.ts'
+import { Button, IconButton } from '../../design/index.ts'
+import { sendNow, sendWhenUp } from '../../lesson/ensure-lab.ts'
+import { useLabStatus, useMoment } from '../shared-state/moment.ts'
+import { later } from '../parts/lazy-panel.tsx'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { Composer } from './Composer.tsx'
-import { outcomeOf, sentBefore, sentRequests } from './history.ts'
-import { meaningOf, outcomeText, outcomeWord, ResponseView } from './ResponseView.tsx'
+import { RequestLine, SavedMenu } from './RequestRow.tsx'
+import { asSaved, targetOf } from './shown-request.ts'
+import { useShownRequest } from './use-shown-request.ts'
 import styles from './HttpPanel.module.css'
 
-/** The number of latest requests to list; the event timeline has all of them. */
-const LISTED = 60
+/** The first screen has no response to show, so this loads once a lab runs. */
+const RESPONSES = later('The response', async () => (await import('./Responses.tsx')).Responses)
 
-/** The learner's own HTTP client: the lesson's saved requests, a form for others, and the responses. */
+/** The learner's own HTTP client: a request in one row, which opens into a form, and its response below. */
 export function HttpPanel() {
   const lesson = useLesson()
-  const { ui } = useLessonStores()
+  const stores = useLessonStores()
   const moment = useMoment()
-  const lab = useRun((run) => run.lab)
   const status = useLabStatus(moment)
-  const state = exchangesAt(useWholeView(exchanges, moment), moment.count)
-  const sent = sentBefore(useWholeView(sentRequests, moment), moment.count)
-  const wanted = useUi((u) => u.savedRequest)
-  const [chosen, setChosen] = useState<string | null>(null)
-  const [shownId, setShownId] = useState('')
-  const runId = useRun((run) => run.runId)
-  // Shows the latest request, wherever it was sent from, until the learner selects an older one.
-  const newest = sent.at(-1)?.id ?? ''
-  useEffect(() => setShownId(''), [runId, newest])
+  const service = useRun((run) => run.lab?.services.find(({ ports }) => ports.length > 0))
+  const sending = useUi((ui) => ui.sending)
+  const { sent, burst, chosen, choose } = useShownRequest(moment)
+  const [showsHistory, setShowsHistory] = useState(false)
+  const isOfCheck = moment.source.kind === 'check'
   useEffect(() => {
-    if (wanted !== null) setChosen(wanted)
-  }, [wanted])
+    if (status.running) RESPONSES.preload()
+  }, [status.running])
 
-  const fallback = blank(lab?.services.find((s) => s.ports.length > 0))
-  const saved = lesson.requests.find((r) => r.name === (chosen ?? lesson.requests[0]?.name)) ?? fallback
-  const list = sent.slice(-LISTED).reverse()
-  const shown = sent.findLast((entry) => entry.id === shownId) ?? sent.at(-1)
-  const never = moment.events.length === 0 && !status.running
+  // The form stays open until the learner sends something, from here or from the text, or opens a check.
+  const [opened, setOpened] = useState<{ request: SavedRequest; during: unknown[] } | null>(null)
+  const during = [sending?.request, isOfCheck && moment.source]
+  const draft = opened?.during.every((part, i) => part === during[i]) ? opened : null
+  if (opened !== draft) setOpened(null)
+  const [formKey, setFormKey] = useState(0)
+
+  const saved = [...lesson.requests, blank(service)]
+  const isQueued = sending?.isQueued === true && !isOfCheck
+  const request =
+    burst.length > 0 && !isQueued
+      ? asSaved({ ...burst[0]!.request, times: burst.length }, lesson.requests)
+      : sending?.request
+  const edited = draft?.request ?? (request === undefined ? saved[0]! : null)
+  const disabledWhy = status.running && !isOfCheck ? status.why : ''
+
+  // The form and the row replace each other, so the focus has to be handed over.
+  const address = useRef<HTMLInputElement>(null)
+  const again = useRef<HTMLButtonElement>(null)
+  const movesFocus = useRef(false)
+  useLayoutEffect(() => {
+    if (movesFocus.current) (address.current ?? again.current)?.focus()
+    movesFocus.current = false
+  })
+  const open = (start: SavedRequest | null) => {
+    movesFocus.current = true
+    setOpened(start && { request: start, during })
+    setFormKey(formKey + 1)
+  }
+  const send = (what: SavedRequest) => {
+    if (isOfCheck) stores.ui.getState().backToNow()
+    if (status.running && !isQueued) sendNow(stores, what)
+    else sendWhenUp(stores, what)
+  }
+
+  const name = (edited ?? request!).name || (isOfCheck ? 'From the check' : 'Your request')
+  const menu = <SavedMenu name={name} requests={saved} onChoose={open} />
   return (
     <div className={styles.panel}>
-      <nav className={styles.saved} aria-label="Saved requests">
-        <ul>
-          {[...lesson.requests, fallback].map((request) => (
-            <li key={request.name}>
-              <button
-                type="button"
-                aria-current={request.name === saved.name}
-                onClick={() => {
-                  setChosen(request.name)
-                  ui.setState({ savedRequest: null })
-                }}
-              >
-                <span className={styles.verb}>{request === fallback ? '' : request.method}</span>
-                {request.name}
-              </button>
-            </li>
-          ))}
-        </ul>
-      </nav>
-      <Composer
-        key={`${lesson.id} ${saved.name}`}
-        saved={saved}
-        disabledWhy={status.running ? status.why : ''}
-        isRunning={status.running}
-      />
-      {never ? (
-        <NothingYet icon={<Radio />} title="No service is running">
-          Send a request: it starts the lab, and the response appears here.
-        </NothingYet>
-      ) : shown ? (
-        <ResponseView sent={shown} outcome={outcomeOf(shown, state)} exchanges={state} />
-      ) : (
-        <p className={styles.quiet}>No requests yet. What you send and the responses appear here.</p>
-      )}
-      {list.length > 1 && (
-        <section className={styles.history} aria-label="Sent requests">
-          <h3>Sent{sent.length > LISTED ? ` (latest ${LISTED} of ${sent.length.toLocaleString('en')})` : ''}</h3>
-          <ol>
-            {list.map((entry) => {
-              const outcome = outcomeOf(entry, state)
-              const meaning = meaningOf(outcome)
-              return (
-                <li key={`${entry.id} ${entry.seq}`}>
-                  <button type="button" aria-current={entry === shown} onClick={() => setShownId(entry.id)}>
-                    <time>{clockText(entry.t)}</time>
-                    <span className={styles.what}>
-                      <span className={styles.verb}>{entry.request.method}</span>
-                      {pathOf(entry.request.url)}
-                    </span>
-                    <span className={classes(styles.result, meaning !== null && styles[meaning])}>
-                      {meaning !== null && <Mark meaning={meaning} />}
-                      <span title={outcomeText(outcome)}>{outcomeWord(outcome)}</span>
-                    </span>
-                    <span className={styles.took}>{outcome.kind === 'waiting' ? '' : durationText(outcome.took)}</span>
-                  </button>
-                </li>
-              )
-            })}
-          </ol>
-        </section>
-      )}
+      <div className={styles.content} data-editing={edited !== null || undefined}>
+        {edited !== null ? (
+          <Composer
+            key={formKey}
+            saved={edited}
+            menu={menu}
+            address={address}
+            disabledWhy={disabledWhy}
+            onEdit={() => draft === null && setOpened({ request: edited, during })}
+            onSend={(what) => {
+              open(null)
+              send(asSaved(what, lesson.requests))
+            }}
+            onCancel={request === undefined ? null : () => open(null)}
+          />
+        ) : (
+          <div className={styles.row}>
+            {menu}
+            <RequestLine request={request!} />
+            <Button size="sm" variant="quiet" aria-label="Edit the request" onPress={() => open(request!)}>
+              Edit
+            </Button>
+            <Button ref={again} size="sm" isDisabled={disabledWhy !== ''} onPress={() => send(request!)}>
+              {isOfCheck ? 'Send to your lab' : 'Send again'}
+            </Button>
+            <IconButton
+              size="sm"
+              label="History"
+              className={styles.toggle}
+              aria-expanded={showsHistory}
+              isDisabled={sent.length === 0}
+              onPress={() => setShowsHistory(!showsHistory)}
+            >
+              <History aria-hidden />
+            </IconButton>
+          </div>
+        )}
+        {edited === null && disabledWhy !== '' && <p className={styles.why}>{disabledWhy}</p>}
+        {isQueued ? (
+          <p className={styles.quiet}>Waiting for {targetOf(sending.request.url).service} to start</p>
+        ) : burst.length > 0 ? (
+          <RESPONSES.Panel
+            sent={sent}
+            burst={burst}
+            chosen={chosen}
+            isEditing={edited !== null}
+            showsHistory={showsHistory}
+            onChoose={choose}
+          />
+        ) : moment.events.length === 0 && !status.running ? (
+          <div className={styles.rest}>
+            <NothingYet icon={<Radio />} title="No service is running">
+              Send a request: it starts the lab, and the response appears here.
+            </NothingYet>
+          </div>
+        ) : (
+          <p className={styles.quiet}>
+            {moment.live ? 'No requests yet. The response appears here.' : 'No request had been sent at this moment.'}
+          </p>
+        )}
+      </div>
     </div>
   )
 }
@@ -113,5 +142,3 @@ const blank = (service: { name: string; ports: number[] } | undefined): SavedReq
   headers: [],
   body: '',
 })
-
-const pathOf = (url: string) => url.replace(/^https?:\/\//, '')

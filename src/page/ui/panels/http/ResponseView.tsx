@@ -1,108 +1,108 @@
 import { Crosshair } from 'lucide-react'
-import { lazy, Suspense } from 'react'
-import { useLessonStores } from '../../../stores/index.ts'
+import { useLessonStores, useRun } from '../../../stores/index.ts'
 import {
   bytesText,
+  clockText,
   durationText,
   faultName,
-  statusText,
   topology,
+  type Exchange,
   type ExchangeLookup,
 } from '../../../../views/reducers/index.ts'
-import { classes, IconButton, Mark, type Meaning } from '../../design/index.ts'
+import { Badge, classes, IconButton, Mark } from '../../design/index.ts'
 import { useMoment, useView } from '../shared-state/moment.ts'
 import { LongText } from '../parts/LongText.tsx'
 import { Calls } from './Calls.tsx'
+import { ExceptionNote } from './ExceptionNote.tsx'
 import { headersText } from './headers.ts'
-import type { Outcome, SentRequest } from './history.ts'
+import { meaningOf, outcomeOf, outcomeText, type SentRequest } from './history.ts'
 import { pretty } from './pretty.ts'
 import { whyRefused } from './why-refused.ts'
-import styles from './HttpPanel.module.css'
+import styles from './Responses.module.css'
 
-/** It reads the logs, which the first screen does not need. */
-const ExceptionNote = lazy(() => import('./ExceptionNote.tsx'))
+/** Headers that tell the caller what to do next. They are shown beside the body, and the others on request. */
+const TELLING = /^(location|etag|retry-after|www-authenticate|allow|link|deprecation|sunset|x-request-id)$/i
 
-export function meaningOf(outcome: Outcome): Meaning | null {
-  if (outcome.kind === 'waiting') return null
-  if (outcome.kind === 'failed' || outcome.status >= 500) return 'failed'
-  return outcome.status >= 400 ? 'degraded' : 'healthy'
-}
-
-export const outcomeText = (outcome: Outcome): string =>
-  outcome.kind === 'waiting' ? 'waiting' : outcome.kind === 'failed' ? outcome.error : statusText(outcome.status)
-
-/**
- * Returns the outcome in a word or two, for a list: "refused" for "connection refused: no service publishes port 80".
- */
-export function outcomeWord(outcome: Outcome): string {
-  if (outcome.kind === 'answered') return String(outcome.status)
-  return outcome.kind === 'waiting'
-    ? 'waiting'
-    : (/\b(refused|reset|timed out|closed)\b/.exec(outcome.error)?.[0] ?? outcome.error)
-}
-
-/** The response to a request: status, time, headers, body, and the calls that were made for it. */
+/** The response to a request: status, time, body, headers, and the calls that were made for it. */
 export function ResponseView({
   sent,
-  outcome,
   exchanges,
+  caption,
 }: {
   sent: SentRequest
-  outcome: Outcome
   exchanges: ExchangeLookup
+  /** Says which request this is, if the row above does not. */
+  caption: string
 }) {
   const { ui } = useLessonStores()
+  const { now, live, past, source } = useMoment()
+  const isPaused = useRun((run) => run.status === 'paused')
+  const outcome = outcomeOf(sent, exchanges)
   const meaning = meaningOf(outcome)
-  const exchange = outcome.kind === 'waiting' ? exchanges.byCommand.get(sent.id) : outcome.exchange
+  const isWaiting = outcome.kind === 'waiting'
+  const exchange = isWaiting ? exchanges.byCommand.get(sent.id) : outcome.exchange
   const response = exchange?.response
   return (
     <section className={styles.response} aria-label="Response">
       <header className={styles.status}>
-        <h3 className={classes(meaning !== null && styles[meaning])}>
+        <h3
+          className={classes(meaning !== null && styles[meaning])}
+          aria-live={live ? 'polite' : 'off'}
+          data-testid={isWaiting ? undefined : 'response-status'}
+        >
           {meaning !== null && <Mark meaning={meaning} size={10} />}
-          {outcome.kind === 'waiting' ? 'Waiting for a response' : outcomeText(outcome)}
+          {isWaiting ? 'Waiting for a response' : outcomeText(outcome)}
         </h3>
         <span>
-          {outcome.kind !== 'waiting' && durationText(outcome.took)}
+          {isWaiting ? `${durationText(Math.max(0, now - sent.t))} so far` : durationText(outcome.took)}
           {response && ` \u00b7 ${bytesText(response.body.size)}`}
+          {caption !== '' && ` \u00b7 ${caption}`}
         </span>
+        {past && source.kind === 'run' && <Badge>In the past, at {clockText(now)}</Badge>}
         <IconButton
           size="sm"
-          label="Show the moment"
+          label="Go to this moment"
           onPress={() => ui.getState().select(exchange?.endSeq ?? sent.seq, exchange?.ended ?? sent.t)}
         >
           <Crosshair aria-hidden />
         </IconButton>
       </header>
+      {isWaiting && live && isPaused && <p>The lab is paused. Continue it on the time bar.</p>}
       {outcome.kind === 'failed' && <WhyRefused sent={sent} error={outcome.error} />}
       {exchange?.fault != null && (
         <p className={styles.byFault}>
           <Mark meaning="injected" /> This response comes from {faultName(exchange.fault)}, not from {exchange.to}.
         </p>
       )}
-      {exchange && outcome.kind === 'answered' && outcome.status >= 500 && (
-        <Suspense>
-          <ExceptionNote exchange={exchange} />
-        </Suspense>
-      )}
-      {response && response.body.text !== '' && (
-        <LongText className={styles.body} label="Body" name="body.txt" text={pretty(response.body.text)} />
-      )}
-      {response && response.body.size > response.body.text.length * 4 && (
-        <p className={styles.note}>Only the first 16 KiB are shown here. The caller received all of it.</p>
-      )}
-      {response && (
-        <details className={styles.fold}>
-          <summary>
-            Response headers <span>{response.headers.length}</span>
-          </summary>
-          <pre className={styles.body} tabIndex={0}>
-            {headersText(response.headers)}
-          </pre>
-        </details>
-      )}
+      {exchange && outcome.kind === 'answered' && outcome.status >= 500 && <ExceptionNote exchange={exchange} />}
+      {response && <Content response={response} />}
       {exchange && <Calls exchange={exchange} exchanges={exchanges} />}
     </section>
+  )
+}
+
+function Content({ response: { body, headers } }: { response: NonNullable<Exchange['response']> }) {
+  const telling = headers.filter(([name]) => TELLING.test(name))
+  return (
+    <>
+      {telling.length > 0 && <p className={styles.telling}>{headersText(telling)}</p>}
+      {body.text === '' ? (
+        <p className={styles.note}>The response has no body.</p>
+      ) : (
+        <div data-testid="response-body">
+          <LongText className={styles.body} label="Body" name="body.txt" text={pretty(body.text)} />
+        </div>
+      )}
+      {body.size > body.text.length * 4 && (
+        <p className={styles.note}>Only the first 16 KiB are shown here. The caller received all of it.</p>
+      )}
+      <details className={styles.fold}>
+        <summary>
+          Response headers <span>{headers.length}</span>
+        </summary>
+        <pre className={styles.body}>{headersText(headers)}</pre>
+      </details>
+    </>
   )
 }
 

@@ -1,7 +1,15 @@
 import type { HttpRequest } from '../../../../contract/commands.ts'
 import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
-import { firstFrom, reducer, type Exchange, type ExchangeLookup, type View } from '../../../../views/reducers/index.ts'
+import {
+  firstFrom,
+  reducer,
+  statusText,
+  type Exchange,
+  type ExchangeLookup,
+  type View,
+} from '../../../../views/reducers/index.ts'
+import type { Meaning } from '../../design/index.ts'
 
 /** A request that the learner sent, as it appears in the log. */
 export interface SentRequest {
@@ -49,4 +57,23 @@ export function outcomeOf(sent: SentRequest, exchanges: ExchangeLookup): Outcome
   const refused = exchanges.refused.get(sent.id)
   if (refused) return { kind: 'failed', exchange: exchange ?? null, error: refused.error, took: refused.t - sent.t }
   return { kind: 'waiting', since: sent.t }
+}
+
+export function meaningOf(outcome: Outcome): Meaning | null {
+  if (outcome.kind === 'waiting') return null
+  if (outcome.kind === 'failed' || outcome.status >= 500) return 'failed'
+  return outcome.status >= 400 ? 'degraded' : 'healthy'
+}
+
+export const outcomeText = (outcome: Outcome): string =>
+  outcome.kind === 'waiting' ? 'waiting' : outcome.kind === 'failed' ? outcome.error : statusText(outcome.status)
+
+/**
+ * Returns the outcome in a word or two, for a list: "refused" for "connection refused: no service publishes port 80".
+ */
+export function outcomeWord(outcome: Outcome): string {
+  if (outcome.kind === 'answered') return String(outcome.status)
+  return outcome.kind === 'waiting'
+    ? 'waiting'
+    : (/\b(refused|reset|timed out|closed)\b/.exec(outcome.error)?.[0] ?? outcome.error)
 }

@@ -1,8 +1,8 @@
 import { lazy, Suspense, useState, type ComponentType } from 'react'
 import { Skeleton } from '../../design/index.ts'
 
-interface LaterPanel {
-  Panel: ComponentType
+interface LaterPanel<Props> {
+  Panel: ComponentType<Props>
   /** Loads the panel ahead, so that it also works offline. */
   preload(): void
 }
@@ -11,20 +11,23 @@ interface LaterPanel {
  * A panel whose code loads when it is first shown, or when it is preloaded. Preloaded code is shown at once: React
  * would first show the fallback of a lazy component, and keep it for 300 ms.
  */
-export function later(label: string, load: () => Promise<ComponentType>): LaterPanel {
-  let ready: ComponentType | null = null
-  const fetch = async (): Promise<ComponentType> => (ready = await load())
-  const Loaded = lazy(async () => ({ default: await fetch() }))
+export function later<Props extends object = object>(
+  label: string,
+  load: () => Promise<ComponentType<Props>>,
+): LaterPanel<Props> {
+  let ready: ComponentType<Props> | null = null
+  const fetch = async (): Promise<ComponentType<Props>> => (ready = await load())
+  const Loaded: ComponentType<Props> = lazy(async () => ({ default: await fetch() }))
   return {
-    Panel: function Later() {
+    Panel: function Later(props) {
       // It stays the same component while it is shown, so that it keeps its state.
       const [Ready] = useState(() => ready)
       return Ready === null ? (
         <Suspense fallback={<Skeleton label={label} />}>
-          <Loaded />
+          <Loaded {...props} />
         </Suspense>
       ) : (
-        <Ready />
+        <Ready {...props} />
       )
     },
     preload: () => void fetch().catch(() => {}),
