@@ -60,13 +60,16 @@ run.pace({ mode: 'finish' })
 await ended.promise
 runtime.dispose()
 
+/** The page prints the responses that the visitor would have got. */
+const isShownInFull = (event: LabEvent): boolean => event.kind === 'http.response' && event.from === 'client'
+
 const drawn = events
   .filter(({ kind }) => !LEFT_OUT.test(kind))
   .map((event, seq) => ({
     ...event,
     seq,
     ...('headers' in event ? { headers: [] } : {}),
-    ...('body' in event ? { body: { text: '', size: 0 } } : {}),
+    ...('body' in event && !isShownInFull(event) ? { body: { text: '', size: 0 } } : {}),
   }))
 fs.writeFileSync(FILE, `${JSON.stringify({ lab, events: drawn })}\n`)
 console.log(`${drawn.length} of ${events.length} events in ${path.relative(ROOT, FILE)}`)

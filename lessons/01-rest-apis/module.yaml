@@ -1,4 +1,5 @@
 title: REST APIs with FastAPI
+topics: [Errors, Idempotency, Pagination, Tokens, Versioning, pytest]
 opening: |
   A small shop sells teapots, cups and kettles. Its service **orders** takes the orders of the customers, and you are
   about to take over its code.

@@ -1,4 +1,5 @@
 title: Event-driven architecture
+topics: [Kafka, RabbitMQ, Dead letters, Outbox, Sagas]
 opening: |
   So far, services have asked each other, and waited for the answer. But a customer who orders a teapot should not have
   to wait until the parcel is packed and the mail is sent.

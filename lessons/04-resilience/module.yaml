@@ -1,4 +1,5 @@
 title: Resilience
+topics: [Timeouts, Retries, Circuit breakers, Chaos experiments]
 opening: |
   Something is always broken: a slow database, a cable, a service that somebody has just updated. The shop has to sell
   teapots all the same.

@@ -1,4 +1,5 @@
 title: Observability
+topics: [Logs, Prometheus, OpenTelemetry, Jaeger, Alerts]
 opening: |
   "The shop is slow today", says a customer. Is it? For whom? Since when, and because of which service?
 

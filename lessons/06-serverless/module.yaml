@@ -1,4 +1,5 @@
 title: Serverless
+topics: [AWS Lambda, Google Cloud, Azure, Cold starts, Cost]
 opening: |
   A service needs a machine that runs all day, even if customers only come in the evening. A *function* runs only when
   there is something to do, and you pay by the millisecond.

@@ -1,4 +1,5 @@
 title: Models in services
+topics: [Model serving, Fallbacks, Anomaly detection, Canary releases]
 opening: |
   When will my order arrive? Is this sensor broken? Will this customer come back? Nobody can write down the rules for
   that, but a model can learn them from examples.

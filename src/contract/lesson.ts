@@ -9,7 +9,7 @@ import type { LessonStep, Prediction } from './steps.ts'
 export interface Lesson {
   /** Folder path under lessons/, e.g. 04-resilience/01-timeouts, whichever part a course puts the lesson in. */
   id: string
-  part: { id: string; title: string; order: number }
+  part: { id: string; title: string; order: number; topics?: string[] }
   order: number
   title: string
   summary: string
@@ -69,6 +69,8 @@ export interface SavedFault {
 
 /** What the index needs to show a lesson's card. */
 export type LessonCard = Pick<Lesson, 'id' | 'part' | 'order' | 'title' | 'summary' | 'minutes' | 'points'> & {
+  /** The lesson is a drill or an exam. */
+  isSitting?: true
   /** The incident of the day is drawn from this lesson. */
   daily?: true
   /** How many of its checks are guards, if any. */

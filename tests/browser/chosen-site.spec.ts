@@ -39,7 +39,16 @@ test.afterAll(async () => {
 
 test('[D8] the pages follow the order of course.yaml', async ({ page }) => {
   await page.goto(site.url)
-  await expect(page.getByRole('heading', { level: 2 })).toContainText([/1\s*Week 1/, /2\s*Resilience/, /Every day/])
+  await expect(page.getByRole('heading', { level: 2 })).toContainText([
+    /incident of the day/,
+    /1\s*Week 1/,
+    /2\s*Resilience/,
+  ])
+  // [U41] Neither part has the topics of a built-in one, so the overview names their lessons.
+  await expect(page.getByRole('list', { name: 'The course at a glance' }).getByRole('paragraph')).toHaveText([
+    'Give up in time · Incident drill',
+    'Retry, with backoff, jitter and a budget',
+  ])
   await page.goto(`${site.url}#/lesson/${CHOSEN[1]}`)
   await expect(page.getByRole('link', { name: /^Previous.*Incident drill/ })).toBeAttached()
   await page.goto(`${site.url}#/part/week-1/review`)

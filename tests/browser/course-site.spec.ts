@@ -72,6 +72,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await page.goto(site.url)
     await expect(page.getByRole('heading', { name: NAME })).toBeVisible()
     await expect(page).toHaveTitle(NAME)
+    await expect(page.getByText(/incident of the day/i)).toHaveCount(0)
     expect(await violations(page)).toEqual([])
     await page.getByRole('link', { name: 'Start', exact: true }).click()
     await editorReady(page)

@@ -139,6 +139,7 @@ test('[K4] a finished part gives a record with the work, and progress goes to an
   )
   await other.reload()
   await expect(other.getByRole('link', { name: 'Your record' })).toBeVisible()
+  await other.getByText(/^Results of \d+ lessons/).click()
   await other.getByRole('link', { name: 'Your first endpoint' }).click()
   await editorReady(other)
   await code(other).click()

@@ -4,7 +4,7 @@ test('[U23] a part says what it is about, and its review asks for its terms and 
   page,
 }) => {
   await page.goto('./')
-  await page.getByRole('link', { name: 'REST APIs with FastAPI' }).click()
+  await page.getByRole('link', { name: '1 REST APIs with FastAPI' }).click()
   await expect(page.getByText('teapots, cups and kettles')).toBeVisible()
   await expect(page.getByRole('link', { name: 'Start', exact: true })).toHaveAttribute(
     'href',

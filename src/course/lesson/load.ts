@@ -142,7 +142,8 @@ async function readPart(
   const { id, order, module } = place
   const fatal: SourceProblem[] = []
   const own = module === null ? {} : await readModule(id, module, pathFrom(folder, module), fatal)
-  const part = { id, title: place.title ?? own.title ?? id, order }
+  const topics = lacksBuiltInLessons(course, id) ? undefined : own.topics
+  const part = { id, title: place.title ?? own.title ?? id, order, ...(topics && { topics }) }
   const written = place.opening
     ? { ...place.opening, file: pathFrom(folder, join(course.folder, 'course.yaml')) }
     : own.opening
@@ -159,13 +160,20 @@ async function readPart(
   }
 }
 
+/** [U41] Whether a course has shortened a built-in part, whose topics would then promise too much. */
+function lacksBuiltInLessons({ isListed, parts, available, lessons }: Course, part: string): boolean {
+  if (!isListed || !parts.some(({ id, isBuiltIn }) => id === part && isBuiltIn)) return false
+  const kept = lessons.filter((lesson) => lesson.part.id === part).map(({ id }) => id)
+  return available.lessons.builtIn.some((id) => id.startsWith(`${part}/`) && !kept.includes(id))
+}
+
 /** Reads a part's module.yaml. `file`: its name in messages. */
 async function readModule(
   id: string,
   path: string,
   file: string,
   problems: SourceProblem[],
-): Promise<{ title?: string; opening?: { text: string; file: string; line: number } }> {
+): Promise<{ title?: string; topics?: string[] | undefined; opening?: { text: string; file: string; line: number } }> {
   if (!isFile(path)) {
     const help = "Add one beside the lessons' folders: title: REST APIs with FastAPI"
     problems.push({ file, line: 1, key: 'title', message: `the part ${id} has no module.yaml`, help })
@@ -173,8 +181,8 @@ async function readModule(
   }
   const { data, lineOf } = readYaml(await readFile(path, 'utf8'), partSchema, file, problems)
   if (data === null) return {}
-  const { title, opening: text } = data
-  return text === undefined ? { title } : { title, opening: { text, file, line: lineOf('opening') + 1 } }
+  const { opening: text, ...named } = data
+  return text === undefined ? named : { ...named, opening: { text, file, line: lineOf('opening') + 1 } }
 }
 
 /** The sandbox-templates/ of these folders. A later template replaces an earlier one of the same name. */

@@ -11,6 +11,7 @@ export const cardOf = ({ id, part, order, title, summary, minutes, points, guard
   summary,
   minutes,
   points,
+  ...(sitting ? { isSitting: true } : {}),
   ...(sitting?.daily ? { daily: true } : {}),
   ...(guards?.length ? { guardCount: guards.length } : {}),
 })

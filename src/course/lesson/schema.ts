@@ -192,6 +192,11 @@ export const mutantSchema = z.strictObject({
 
 export const partSchema = z.strictObject({
   title: text.describe('The title of the part, such as "REST APIs with FastAPI"'),
+  topics: z
+    .array(text)
+    .min(1, 'the list is empty')
+    .optional()
+    .describe("Its subjects for the first page, such as [Kafka, Sagas]. By default, its lessons' titles"),
   opening: text.optional().describe('What the part is about, in Markdown, for its own page'),
 })
 

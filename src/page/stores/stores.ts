@@ -11,6 +11,7 @@ import { createProgress, type ProgressStore } from './progress.ts'
 import { workOf } from './completed-work.ts'
 import { createSettings, type SettingsStore } from './settings.ts'
 import { shareOf } from './share-link.ts'
+import type { Incident } from './sitting/incident-history.ts'
 import type { Finished } from './sitting/saved-sitting.ts'
 import type { Seat } from './sitting/open.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
@@ -47,6 +48,8 @@ export interface AppStores {
   seatAt(lesson: Lesson, isDaily: boolean): Promise<Seat | null>
   /** The learner's last sitting of a lesson, if it was handed in. The course need not have the lesson any more. */
   finishedSitting(lessonId: string): Promise<Finished | null>
+  /** The incidents of the day that the learner has handed in, latest first. */
+  loadIncidents(): Promise<Incident[]>
   /** The ways to open a folder on the learner's machine. */
   folders: FolderPicker
   openFolder(folder: Folder): Promise<LessonStores>
@@ -134,6 +137,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     },
     finishedSitting: async (id) =>
       new (await import('./sitting/saved-sitting.ts')).KeptSitting(ports.sittings, id).finished(),
+    loadIncidents: async () => (await import('./sitting/incident-history.ts')).readIncidents(ports.sittings),
     openHosted: hosted === null ? null : () => whenClosed(hosted),
     openSharedFolder: (link) =>
       whenClosed(async () => (await shared()).openSharedFolder(link, settings, { ...ports, ...ports.ofProjects })),

@@ -40,6 +40,16 @@ describe('loading from disk', () => {
     expect((await loadLessons(join(course, 'lessons'))).length).toBe(3)
   })
 
+  it('[U41] a part has its topics, unless the course has left out some of its built-in lessons', async () => {
+    const topics = async () => (await loadLessons(course))[0]!.lesson.part.topics
+    await write('lessons/02-b/module.yaml', 'title: Second part\ntopics: [Caching, Redis]\n')
+    expect(await topics()).toEqual(['Caching', 'Redis'])
+    await write('lessons/course.yaml', 'parts: [faultline/observability]\ndrafts: [02-b]\n')
+    expect(await topics()).toContain('Prometheus')
+    await write('lessons/course.yaml', 'parts: [{part: faultline/observability, lessons: [logs]}]\ndrafts: [02-b]\n')
+    expect(await topics()).toBeUndefined()
+  })
+
   it('[U23] reads what a part is about, and refuses what needs a lab', async () => {
     const read = async (opening: string) => {
       await write('lessons/02-b/module.yaml', `title: Second part\nopening: |\n${opening.replace(/^/gm, '  ')}\n`)

@@ -8,6 +8,9 @@ import { playBack, type Recording } from '../../../src/page/stores/playback.ts'
 import { faults } from '../../../src/views/reducers/index.ts'
 import recording from '../../../src/page/ui/course/recorded-run.json'
 import { chapters, end } from '../../../src/page/ui/course/recorded-story.ts'
+import { resultText } from '../../../src/page/ui/course/result-text.ts'
+import { destinations } from '../../../src/page/ui/commands/course-commands.ts'
+import { readIncidents, recordIncident } from '../../../src/page/stores/sitting/incident-history.ts'
 import { sampleLesson } from './sample-lesson.ts'
 
 const card = (id: string, part: number, order: number): LessonCard => ({
@@ -137,4 +140,29 @@ it('[K1] the recorded run tells what its chapters say: requests fail only while 
   }
   expect(chapters.map(({ shows }) => armedAt(shows))).toEqual([0, 1, 1, 0])
   expect(recovered!.from).toBeLessThan(end)
+})
+
+it('[U41] the incident of the day is a command only in a course that has one', () => {
+  const titles = (its: LessonCard[]) => destinations({ cards: its }, () => {}).map(({ title }) => title)
+  expect(titles(cards)).not.toContain('Incident of the day')
+  expect(titles([{ ...cards[0]!, daily: true }])).toContain('Incident of the day')
+})
+
+it('[U42] a result counts checks in a lesson, and is a pass or not in a sitting', () => {
+  const half = { lessonId: 'a', passed: ['x'], total: 2, points: 3, pointsMax: 8 }
+  const sitting: LessonCard = { ...cards[0]!, isSitting: true, minutes: 30 }
+  expect(resultText(cards[0]!, half)).toBe('1 of 2 checks passed · 3 of 8 points')
+  expect(resultText(sitting, undefined)).toBe('Not attempted · 30 min')
+  expect(resultText(sitting, { ...half, passed: [], total: 1 })).toBe('Not passed yet · 3 of 8 points')
+  expect(resultText(sitting, { ...half, total: 1 })).toBe('Passed · 3 of 8 points')
+})
+
+it('[U42] each incident is listed once, latest first; a pass stays, and damaged entries are skipped', () => {
+  let stored: unknown = [{ day: 'yesterday', passed: true }, null, { day: '2027-01-02', passed: false }]
+  const storage = { read: () => stored, write: (_: string, value: unknown) => Boolean((stored = value)) }
+  for (const passed of [false, true, false]) recordIncident(storage, { day: '2027-01-01', passed })
+  expect(readIncidents(storage)).toEqual([
+    { day: '2027-01-02', passed: false },
+    { day: '2027-01-01', passed: true },
+  ])
 })

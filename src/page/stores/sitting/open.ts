@@ -15,6 +15,7 @@ import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createUi } from '../ui.ts'
 import { createWorkspace } from '../workspace.ts'
 import { conclude } from './conclude.ts'
+import { recordIncident } from './incident-history.ts'
 import { KeptSitting, type Finished, type Kept } from './saved-sitting.ts'
 import { Session } from './session.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
@@ -135,7 +136,7 @@ async function openSitting(
   const autosave = autosaveWorkspace(own, workspace, { stored, restored: draft !== stored, tab: ports.newId() }, ports)
   let isClosed = false
   const onResult = async (result: SittingResult, record: SittingRecord): Promise<void> => {
-    if (record.day !== undefined) return
+    if (record.day !== undefined) return recordIncident(ports.sittings, { day: record.day, passed: result.passed })
     const verdict = verdictOf(result, record)
     await progress
       .getState()

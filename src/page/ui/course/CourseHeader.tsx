@@ -1,4 +1,5 @@
-import { Link } from 'wouter'
+import { Link, useRoute } from 'wouter'
+import { useAppStores } from '../../stores/index.ts'
 import { Brand } from '../brand/Brand.tsx'
 import { ThemeButton } from '../ThemeButton.tsx'
 import { CourseSearch } from './CourseSearch.tsx'
@@ -6,17 +7,26 @@ import styles from './CourseHeader.module.css'
 
 /** The header of all pages except lessons. */
 export function CourseHeader() {
+  const hasIncident = useAppStores().cards.some(({ daily }) => daily)
   return (
     <header className={styles.top}>
       <Brand />
       <CourseSearch />
-      <Link href="/progress" className={styles.link}>
-        Progress
-      </Link>
-      <Link href="/glossary" className={styles.link}>
-        Glossary
-      </Link>
       <ThemeButton />
+      <nav className={styles.pages} aria-label="Course">
+        {hasIncident && <PageLink href="/today">Incident of the day</PageLink>}
+        <PageLink href="/progress">Progress</PageLink>
+        <PageLink href="/glossary">Glossary</PageLink>
+      </nav>
     </header>
+  )
+}
+
+function PageLink({ href, children }: { href: string; children: string }) {
+  const [isHere] = useRoute(href)
+  return (
+    <Link href={href} className={styles.link} aria-current={isHere ? 'page' : undefined}>
+      {children}
+    </Link>
   )
 }

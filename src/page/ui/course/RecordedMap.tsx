@@ -1,17 +1,48 @@
 import { useLayoutEffect, useState } from 'react'
+import { clockText } from '../../../views/reducers/units.ts'
 import { LessonStoresProvider } from '../../stores/index.ts'
 import { playBack, type Recording } from '../../stores/playback.ts'
+import { Mark } from '../design/Mark.tsx'
 import { ServiceMap } from '../panels/index.ts'
-import recording from './recorded-run.json'
-import { speed } from './recorded-story.ts'
+import recorded from './recorded-run.json'
+import { end, speed } from './recorded-story.ts'
+import styles from './RecordedRun.module.css'
 
-/** The lesson page's map, showing a recorded log. */
+const recording = recorded as unknown as Recording
+const responses = recording.events.flatMap((event) =>
+  event.kind === 'http.response' && event.from === 'client' ? [event] : [],
+)
+const meaningOf = (status: number) => (status < 500 ? 'healthy' : 'failed')
+
+/** Everything that is drawn from the recorded log: the map, a mark for each response, and the latest response. */
 export default function RecordedMap({ now }: { now: number }) {
-  const [playback] = useState(() => playBack(recording as unknown as Recording, speed))
+  const [playback] = useState(() => playBack(recording, speed))
   useLayoutEffect(() => playback.moveTo(now), [playback, now])
+  const latest = responses.findLast(({ t }) => t <= now)
   return (
-    <LessonStoresProvider stores={playback.stores}>
-      <ServiceMap snug hasCaption={false} />
-    </LessonStoresProvider>
+    <>
+      <div className={styles.map} inert>
+        <LessonStoresProvider stores={playback.stores}>
+          <ServiceMap snug hasCaption={false} />
+        </LessonStoresProvider>
+      </div>
+      <p className={styles.response}>
+        <span className={styles.clock}>{clockText(now)}</span>
+        {latest === undefined ? (
+          <span>No response yet</span>
+        ) : (
+          <samp>
+            <b data-meaning={meaningOf(latest.status)}>{latest.status}</b> {latest.body.text}
+          </samp>
+        )}
+      </p>
+      <div className={styles.marks} aria-hidden="true">
+        {responses.map(({ seq, t, status }) => (
+          <span key={seq} style={{ left: `${(100 * t) / end}%` }}>
+            <Mark meaning={meaningOf(status)} />
+          </span>
+        ))}
+      </div>
+    </>
   )
 }

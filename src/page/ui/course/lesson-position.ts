@@ -4,6 +4,7 @@ export interface CoursePart {
   id: string
   title: string
   order: number
+  topics?: string[]
   cards: LessonCard[]
 }
 

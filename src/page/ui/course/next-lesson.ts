@@ -66,6 +66,8 @@ export interface Standing {
   points: number
   pointsMax: number
   minutes: number
+  /** The minutes of the lessons that are not finished. */
+  minutesLeft: number
 }
 
 export function standingIn(cards: readonly LessonCard[], byLesson: Readonly<Record<string, LessonProgress>>): Standing {
@@ -76,6 +78,7 @@ export function standingIn(cards: readonly LessonCard[], byLesson: Readonly<Reco
     points: sum(({ id, points }) => Math.min(points, byLesson[id]?.points ?? 0)),
     pointsMax: sum(({ points }) => points),
     minutes: sum(({ minutes }) => minutes),
+    minutesLeft: sum(({ id, minutes }) => (isComplete(byLesson[id]) ? 0 : minutes)),
   }
 }
 
@@ -84,3 +87,11 @@ export function standingText({ lessons, finished, points, pointsMax }: Standing)
   const all = [countText(lessons, 'lesson'), countText(pointsMax, 'point')]
   return points === 0 ? all.join(', ') : `${finished} of ${all[0]}, ${points} of ${all[1]}`
 }
+
+/** Returns "7 lessons", "3 of 7" or "Finished". */
+export const finishedText = ({ lessons, finished }: Standing): string =>
+  finished === 0 ? countText(lessons, 'lesson') : finished === lessons ? 'Finished' : `${finished} of ${lessons}`
+
+/** Returns "45 minutes" or, rounded, "3 hours". */
+export const lengthText = (minutes: number): string =>
+  minutes < 60 ? countText(minutes, 'minute') : countText(Math.round(minutes / 60), 'hour')

@@ -1,9 +1,10 @@
-import { ArrowRight } from 'lucide-react'
+import { ArrowRight, Siren } from 'lucide-react'
 import { Link } from 'wouter'
 import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
-import { nextLesson, standingIn, standingText } from '../course/next-lesson.ts'
+import { CourseOverview } from '../course/CourseOverview.tsx'
+import { lengthText, nextLesson, standingIn, standingText } from '../course/next-lesson.ts'
 import { groupByPart, inOrder, type CoursePart } from '../course/lesson-position.ts'
 import { LessonRow } from '../course/LessonRow.tsx'
 import rows from '../course/LessonRow.module.css'
@@ -21,12 +22,13 @@ export function CourseIndex() {
       <CourseHeader />
       <main className={styles.main}>
         <Hero />
+        {parts.length > 1 && <CourseOverview parts={parts} />}
+        {cards.some(({ daily }) => daily) && <Today />}
         {parts.length === 0 ? (
           <p className={styles.none}>This build holds no lessons. Add a folder under lessons/ and build again.</p>
         ) : (
           parts.map((part) => <Part key={part.id} part={part} />)
         )}
-        {cards.some(({ daily }) => daily) && <Today />}
         <Finishing />
         <OwnFolder />
       </main>
@@ -112,14 +114,13 @@ function Hero() {
         </p>
         <p className={styles.audience}>
           {title === '' && 'For people who know some Python. '}
-          {countText(lessons, 'lesson')}, about{' '}
-          {minutes < 60 ? countText(minutes, 'minute') : countText(Math.round(minutes / 60), 'hour')}.
+          {countText(lessons, 'lesson')}, about {lengthText(minutes)}.
           {title === '' ? ' Free, without an account, and nothing to install.' : ' There is nothing to install.'}
         </p>
         {next !== undefined && (
           <div className={styles.continue}>
             <Link href={isDone ? '/progress' : `/lesson/${next.id}`} className={cta.link}>
-              {isDone ? 'Your record' : Object.keys(byLesson).length === 0 ? 'Start' : 'Continue'}
+              {isDone ? 'Your progress' : Object.keys(byLesson).length === 0 ? 'Start' : 'Continue'}
               <ArrowRight aria-hidden="true" />
             </Link>
             <span className={styles.next}>
@@ -141,17 +142,11 @@ function Hero() {
 
 function Today() {
   return (
-    <section className={styles.part} aria-labelledby="today">
-      <h2 id="today" className={styles.partTitle}>
-        Every day
-      </h2>
-      <Link href="/today" className={rows.lesson}>
-        <span className={rows.state} />
-        <span className={rows.text}>
-          <span className={rows.lessonTitle}>The incident of the day</span>
-          <span className={rows.summary}>Ten minutes on call. It is the same for everybody, so you can compare.</span>
-        </span>
-      </Link>
+    <section className={styles.today} aria-labelledby="today">
+      <Siren aria-hidden="true" />
+      <h2 id="today">The incident of the day</h2>
+      <p>Ten minutes on call: find the fault and deploy a fix. Everybody gets the same incident, and one attempt.</p>
+      <Link href="/today">Take today’s incident</Link>
     </section>
   )
 }

@@ -1,78 +1,132 @@
+import { ArrowRight } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { Link } from 'wouter'
 import { messageOf } from '../../../lib/error-message.ts'
-import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
+import { countText } from '../../../views/reducers/units.ts'
+import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
 import { broughtText } from '../course/imported-progress.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
-import { dateText } from '../course/dates.ts'
-import { standingIn, standingText } from '../course/next-lesson.ts'
-import { groupByPart, type CoursePart } from '../course/lesson-position.ts'
+import { LessonBar } from '../course/LessonBar.tsx'
+import { groupByPart, inOrder, placeOf, type CoursePart } from '../course/lesson-position.ts'
+import cta from '../course/MainLink.module.css'
+import { finishedText, lengthText, nextLesson, standingIn } from '../course/next-lesson.ts'
+import { Incidents, Results } from '../course/Results.tsx'
+import { hasBegun } from '../course/result-text.ts'
 import { Button } from '../design/Button.tsx'
 import { saveAs } from '../design/save-as.ts'
 import { useTitle } from '../use-title.ts'
 import styles from './ProgressPage.module.css'
 
-/** Shows the learner's progress in each part, and lets them take it to another browser. */
+/** [U42] Shows how far the learner is and what comes next, and lets them take their progress to another browser. */
 export function ProgressPage() {
   useTitle('Your progress')
   const { cards } = useAppStores()
-  const standing = standingIn(
-    cards,
-    useProgress((progress) => progress.byLesson),
-  )
+  const isLoaded = useProgress((progress) => progress.loaded)
+  const sittings = inOrder(cards).filter(({ isSitting }) => isSitting)
   return (
     <>
       <CourseHeader />
       <main className={styles.main}>
         <h1>Your progress</h1>
-        <p className={styles.lede}>
-          {standingText(standing)}. A lesson is finished when all of its checks have passed. A finished part gives you a
-          record.
-        </p>
-        {groupByPart(cards).map((part) => (
-          <Part key={part.id} part={part} />
-        ))}
-        <OtherBrowser />
+        {isLoaded && (
+          <div className={styles.columns}>
+            <Summary />
+            <NextStep />
+            <ol aria-label="Parts">
+              {groupByPart(cards).map((part) => (
+                <Part key={part.id} part={part} />
+              ))}
+            </ol>
+            <div className={styles.side}>
+              {cards.some(({ daily }) => daily) && <Incidents />}
+              {sittings.length > 0 && (
+                <section aria-labelledby="sittings">
+                  <h2 id="sittings">Drills and exams</h2>
+                  <Results cards={sittings} />
+                </section>
+              )}
+              <OtherBrowser />
+            </div>
+          </div>
+        )}
       </main>
     </>
   )
 }
 
-function Part({ part }: { part: CoursePart }) {
+function Summary() {
+  const { cards } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
-  const { finished, lessons } = standingIn(part.cards, byLesson)
+  const { lessons, finished, points, pointsMax, minutesLeft } = standingIn(cards, byLesson)
   return (
-    <table className={styles.part}>
-      <caption>
-        <span>
-          {part.order} {part.title}
-        </span>
-        {finished === lessons && <Link href={`/record/${part.id}`}>Your record</Link>}
-      </caption>
-      <thead>
-        <tr>
-          <th scope="col">Lesson</th>
-          <th scope="col">Points</th>
-          <th scope="col">Finished</th>
-        </tr>
-      </thead>
-      <tbody>
-        {part.cards.map(({ id, title, points }) => {
-          const progress = byLesson[id]
-          return (
-            <tr key={id}>
-              <th scope="row">
-                <Link href={`/lesson/${id}`}>{title}</Link>
-              </th>
-              <td>
-                {progress?.points ?? 0} of {progress?.pointsMax || points}
-              </td>
-              <td>{isComplete(progress) ? dateText(progress?.finished) || 'yes' : ''}</td>
-            </tr>
-          )
-        })}
-      </tbody>
-    </table>
+    <div className={styles.summary}>
+      <p className={styles.figure}>
+        {finished === 0
+          ? `${countText(lessons, 'lesson')} ahead of you`
+          : `${finished} of ${countText(lessons, 'lesson')} finished`}
+      </p>
+      <LessonBar cards={inOrder(cards)} />
+      <p>
+        {points > 0 && `${points} of ${countText(pointsMax, 'point')}. `}
+        {minutesLeft > 0 && `About ${lengthText(minutesLeft)} to go. `}A lesson is finished when all of its checks have
+        passed, and a finished part gives you a record.
+      </p>
+    </div>
+  )
+}
+
+function NextStep() {
+  const { cards } = useAppStores()
+  const byLesson = useProgress((progress) => progress.byLesson)
+  const last = useSettings((settings) => settings.lastLesson)
+  const next = nextLesson(cards, last, byLesson)
+  const { finished, lessons } = standingIn(cards, byLesson)
+  if (next === undefined || finished === lessons)
+    return (
+      <section className={styles.next} aria-labelledby="next">
+        <h2 id="next">You have finished every lesson</h2>
+        <p>Each part has a record that you can print or save.</p>
+      </section>
+    )
+  const { part, number } = placeOf(cards, next.id)!
+  return (
+    <section className={styles.next} aria-labelledby="next">
+      <h2 id="next">Next: {next.title}</h2>
+      <p>
+        Part {part.order}, lesson {number} of {part.cards.length} · {next.minutes} min
+      </p>
+      <Link href={`/lesson/${next.id}`} className={cta.link}>
+        {Object.keys(byLesson).length === 0 ? 'Start' : 'Continue'}
+        <ArrowRight aria-hidden="true" />
+      </Link>
+    </section>
+  )
+}
+
+function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
+  const byLesson = useProgress((progress) => progress.byLesson)
+  const standing = standingIn(cards, byLesson)
+  const begun = cards.filter((card) => hasBegun(byLesson[card.id]))
+  return (
+    <li className={styles.part}>
+      <h2>
+        <span>{order}</span> <Link href={`/part/${id}`}>{title}</Link>
+      </h2>
+      <LessonBar cards={cards} />
+      <p>
+        {standing.finished === standing.lessons ? (
+          <Link href={`/record/${id}`}>Your record</Link>
+        ) : (
+          finishedText(standing)
+        )}
+      </p>
+      {begun.length > 0 && (
+        <details>
+          <summary>Results of {countText(begun.length, 'lesson')}</summary>
+          <Results cards={begun} />
+        </details>
+      )}
+    </li>
   )
 }
 
@@ -92,7 +146,7 @@ function OtherBrowser() {
     input.current!.value = ''
   }
   return (
-    <section className={styles.other} aria-labelledby="other">
+    <section aria-labelledby="other">
       <h2 id="other">Continue in another browser</h2>
       <p>
         {platform === null
@@ -102,9 +156,7 @@ function OtherBrowser() {
         stays, and so do files that you have already changed.
       </p>
       <p className={styles.actions}>
-        <Button variant="primary" onPress={() => void save()}>
-          Save progress
-        </Button>
+        <Button onPress={() => void save()}>Save progress</Button>
         <Button variant="quiet" onPress={() => input.current?.click()}>
           Load progress…
         </Button>

@@ -1,0 +1,58 @@
+import { expect, test } from './test.ts'
+
+/** The first page and the progress page, on a laptop. */
+test.use({ viewport: { width: 1280, height: 720 } })
+
+test('[U41] the first screen has every part, time travel and the incident of the day', async ({ page }) => {
+  await page.goto('./')
+  const parts = page.getByRole('list', { name: 'The course at a glance' })
+  await expect(parts.getByRole('listitem')).toHaveCount(8)
+  await expect(parts).toContainText(/Kafka.*AWS Lambda.*Model serving.*The exam/)
+  for (const shown of [parts, page.getByRole('slider'), page.getByRole('region', { name: 'The incident of the day' })])
+    await expect(shown).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('banner').getByRole('link', { name: 'Incident of the day' })).toBeVisible()
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.keyboard.type('incident of the day')
+  await page.getByRole('menuitem', { name: /Incident of the day$/ }).click()
+  await expect(page.getByRole('button', { name: 'Begin' })).toBeVisible()
+})
+
+test('[K1] the handle goes to any moment of the recorded run, and back', async ({ page }) => {
+  await page.goto('./')
+  const run = page.getByRole('region', { name: 'A recorded run of a lab' })
+  const handle = run.getByRole('slider')
+  const { x, y, width, height } = (await handle.boundingBox())!
+  await page.mouse.move(x + 0.7 * width, y + height / 2)
+  await page.mouse.down()
+  await expect(run).toContainText(/200 \{.*"payment":"unknown"/)
+  await page.mouse.move(x + 0.4 * width, y + height / 2, { steps: 4 })
+  await page.mouse.up()
+  await expect(run).toContainText('500 Internal Server Error')
+  await expect(run.getByRole('button', { name: 'Play the recorded run' })).toBeVisible()
+  await page.keyboard.press('Home')
+  await expect(run).toContainText('No response yet')
+  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight')
+  await expect(handle).toHaveAttribute('aria-valuetext', '1.5 seconds. Healthy')
+  await expect(run).toContainText(/200 \{.*"payment":"paid"/)
+})
+
+test('[U42] progress shows how far the learner is and what comes next, and no zeros', async ({ page }) => {
+  await page.goto('./#/progress')
+  const main = page.getByRole('main')
+  await expect(main.getByRole('heading', { name: 'Next: Your first endpoint' })).toBeInViewport()
+  await expect(main).not.toContainText(/\b0 of/)
+  const passed = { passed: ['all'], total: 1, points: 5, pointsMax: 11 }
+  const lessons = [
+    { ...passed, lessonId: '01-rest-apis/01-first-endpoint' },
+    { ...passed, lessonId: '01-rest-apis/02-errors', total: 4 },
+    { ...passed, lessonId: '08-capstone/01-incident-drill' },
+  ]
+  const buffer = Buffer.from(JSON.stringify({ format: 'faultline-progress', version: 1, lessons }))
+  await page.getByLabel('Progress file').setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer })
+  await expect(main.getByText(/^2 of \d+ lessons finished/)).toBeVisible()
+  await expect(main.getByRole('region', { name: 'Drills and exams' })).toContainText('Incident drill Passed')
+  await main.getByText('Results of 2 lessons').click()
+  await expect(main.getByText('1 of 4 checks passed')).toBeVisible()
+  await main.getByRole('region', { name: 'Next: Say no well' }).getByRole('link', { name: 'Continue' }).click()
+  await expect(page).toHaveURL(/02-errors$/)
+})
