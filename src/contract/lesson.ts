@@ -4,6 +4,7 @@ import type { Files } from './files.ts'
 import type { FaultScope, FaultSpec } from './faults.ts'
 import type { SittingRules, WrongRepair } from './sitting.ts'
 import type { LessonStep, Prediction } from './steps.ts'
+import type { AdvancedControl, Layout } from './workbench.ts'
 
 /** A lesson as the page and the grader use it. src/course/lesson makes it from a folder lessons/NN-part/NN-lesson/. */
 export interface Lesson {
@@ -17,6 +18,10 @@ export interface Lesson {
   minutes: number
   /** Where the lesson's labs run unless the learner chooses otherwise; by default in the page's own sandbox. */
   runtime?: RuntimeKind
+  /** The layout that the lesson opens in. */
+  layout?: Layout
+  /** Controls that earlier lessons hide. */
+  introduces?: AdvancedControl[]
   /** Files that are open at first, in order. The first is in front. */
   open: string[]
   seeds: number[]
@@ -68,7 +73,10 @@ export interface SavedFault {
 }
 
 /** What the index needs to show a lesson's card. */
-export type LessonCard = Pick<Lesson, 'id' | 'part' | 'order' | 'title' | 'summary' | 'minutes' | 'points'> & {
+export type LessonCard = Pick<
+  Lesson,
+  'id' | 'part' | 'order' | 'title' | 'summary' | 'minutes' | 'points' | 'introduces'
+> & {
   /** The lesson is a drill or an exam. */
   isSitting?: true
   /** The incident of the day is drawn from this lesson. */

@@ -5,19 +5,19 @@
  */
 export const PANEL_TITLES = {
   requests: 'Requests',
+  logs: 'Logs',
+  checks: 'Checks',
   traces: 'Traces',
   metrics: 'Metrics',
-  logs: 'Logs',
-  events: 'Events',
-  faults: 'Faults',
-  bus: 'Bus',
   database: 'Database',
+  bus: 'Bus',
   cost: 'Cost',
   models: 'Models',
-  checks: 'Checks',
+  faults: 'Faults',
+  events: 'Events',
+  experiment: 'Experiment',
   terminal: 'Terminal',
   preview: 'Preview',
-  experiment: 'Experiment',
 } as const
 
 /**

@@ -50,7 +50,7 @@ test('[U24] a folded lab is not drawn, and is up to date when it is shown again'
   await expect.poll(lastEvent, SLOW).not.toBe(before)
   await clockSteps(page, 10)
   await expect(restarts).toHaveCount(0)
-  await page.getByRole('button', { name: 'Show lab' }).click()
+  await page.getByRole('button', { name: 'Shrink the code' }).click()
   await expect(restarts).toHaveCount(1)
 })
 

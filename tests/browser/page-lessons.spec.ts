@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { violations } from './axe.ts'
 import { cutOff } from './cut-off.ts'
-import { DESKTOP, editorReady, PHONE } from './page.ts'
+import { chooseLayout, DESKTOP, editorReady, PHONE } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 const LESSONS = fs
@@ -53,8 +53,8 @@ for (const lesson of LESSONS) {
 
     await page.setViewportSize(SMALL)
     await expectWhole(page, `${lesson}, 1024 px`)
-    await page.getByRole('button', { name: /^Show (lab|code)$/ }).click()
-    await expectWhole(page, `${lesson}, 1024 px, other pane`)
+    await chooseLayout(page, 'Watch')
+    await expectWhole(page, `${lesson}, 1024 px, Watch`)
 
     await page.setViewportSize(PHONE)
     for (const sheet of ['Code', 'Lab', 'Lesson']) {

@@ -1,42 +1,35 @@
-import { expect, test, type Page } from './test.ts'
-import { code, DESKTOP, editorReady, LESSON, openLesson, openPanel, PHONE, replaceFile, SLOW } from './page.ts'
+import { expect, test, type Locator, type Page } from './test.ts'
+import { chooseLayout, code, editorReady, LAPTOP, LESSON, openLesson, openPanel, PHONE, SLOW } from './page.ts'
 
+/** A lesson that opens in Watch. */
 const BUS = './#/lesson/03-event-driven/03-dead-letters'
 
-/** Returns the parts of the map that are outside its panel. */
-const outside = (page: Page): Promise<string[]> =>
-  page.getByRole('region', { name: 'Service map' }).evaluate((map) => {
-    const room = map.getBoundingClientRect()
-    return [...map.querySelectorAll('button')]
-      .filter((button) => {
-        const { left, right, top, bottom } = button.getBoundingClientRect()
-        return left < room.left - 1 || right > room.right + 1 || top < room.top - 1 || bottom > room.bottom + 1
-      })
-      .map((button) => button.textContent)
+const editor = (page: Page) => page.getByTestId('editor')
+const map = (page: Page) => page.getByRole('region', { name: 'Service map' })
+const tabs = (page: Page) => page.getByRole('tablist', { name: 'Panels' })
+const boxOf = async (part: Locator) => (await part.boundingBox())!
+const withoutLab = (page: Page) =>
+  page.route('**/sandbox/**', (route) => {
+    if (route.request().url().endsWith('manifest.json')) void route.continue()
   })
 
-test('[U9] at 1440 px a line of 80 characters is seen whole, the map fits its panel, and every panel is in reach', async ({
-  page,
-}) => {
-  await page.setViewportSize(DESKTOP)
-  await openLesson(page, BUS)
-  await replaceFile(page, `x = "${'a'.repeat(75)}"`)
-  const line = code(page).locator('.view-line > span').first()
-  await expect(line).toContainText('aaa')
-  const room = (await page.getByTestId('editor').boundingBox())!
-  // Wait, because the editor redraws a line when it colours it.
-  await expect
-    .poll(async () => {
-      const text = await line.boundingBox()
-      return text === null ? Infinity : text.x + text.width
-    })
-    .toBeLessThanOrEqual(room.x + room.width - 10)
-  expect(await outside(page)).toEqual([])
-  for (const panel of ['Experiment', 'Preview', 'Terminal', 'Events', 'Faults', 'Bus', 'Logs', 'Checks', 'Requests'])
-    await openPanel(page, panel)
+test.use({ viewport: LAPTOP })
+
+test('[U9] the lab is below the code on a laptop, and beside it on a monitor', async ({ page }) => {
+  await withoutLab(page)
+  await openLesson(page)
+  const [above, below] = [await boxOf(editor(page)), await boxOf(page.getByRole('tabpanel'))]
+  expect(below.y).toBeGreaterThan(above.y + above.height)
+  expect(below.width).toBeGreaterThan(480)
+  expect(below.height).toBeGreaterThan(220)
+  await page.setViewportSize({ width: 1920, height: 1080 })
+  await expect.poll(async () => (await boxOf(editor(page))).height).toBeGreaterThan(800)
+  const beside = await boxOf(editor(page))
+  expect((await boxOf(map(page))).x).toBeGreaterThanOrEqual(beside.x + beside.width)
 })
 
-test('[U9] each pane folds by its key, and is found folded again', async ({ page }) => {
+test('[U9] the folded text is still folded on the next visit', async ({ page }) => {
+  await withoutLab(page)
   await openLesson(page)
   await page.keyboard.press('Alt+Shift+t')
   await expect(page.getByRole('article', { name: 'Lesson text' })).toBeHidden()
@@ -45,38 +38,75 @@ test('[U9] each pane folds by its key, and is found folded again', async ({ page
   await editorReady(page)
   await page.getByRole('button', { name: 'Show lesson text' }).click()
   await expect(page.getByRole('article', { name: 'Lesson text' })).toBeVisible()
-  await page.keyboard.press('Alt+Shift+c')
-  await expect(page.getByTestId('editor')).toBeHidden()
-  await page.keyboard.press('Alt+Shift+l')
-  await expect(page.getByRole('tablist', { name: 'Panels' })).toBeHidden()
+  expect((await boxOf(page.getByRole('article', { name: 'Lesson text' }))).width).toBeGreaterThan(350)
 })
 
-test('[U9] at 1024 px one pane is folded, and a request in the text starts the lab and brings it into view', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1024, height: 768 })
+test('[U25] the layout follows the exercise, until the learner chooses one', async ({ page }) => {
+  await withoutLab(page)
+  await page.goto(BUS)
+  const watching = page.locator('.callout-exercise a[data-panel=bus]').first()
+  await expect(tabs(page)).toBeVisible()
+  await expect(editor(page)).toBeHidden()
+  await page.locator('[data-step=move-it-out-of-the-way]').getByRole('button', { name: 'Show the code' }).click()
+  await expect(code(page)).toBeVisible()
+  await watching.click()
+  await expect(editor(page)).toBeHidden()
+
+  await chooseLayout(page, 'Write')
+  await page.reload()
+  await expect(code(page)).toBeVisible()
+  await watching.click()
+  await expect(page.getByRole('tab', { name: /^Bus/, selected: true })).toBeVisible()
+  await expect(code(page)).toBeVisible()
+  await page.getByRole('button', { name: 'Let each step choose the layout again' }).click()
+  await expect(code(page)).toBeVisible()
+  await watching.click()
+  await expect(editor(page)).toBeHidden()
+})
+
+test('[U26] each part can be enlarged, and a link to a hidden part gives the room back', async ({ page }) => {
+  await withoutLab(page)
+  await openLesson(page)
+  const parts = { code: editor(page), map: map(page), panel: page.getByRole('tabpanel') }
+  for (const [name, part] of Object.entries(parts)) {
+    await page.getByRole('button', { name: `Enlarge the ${name}` }).click()
+    for (const other of Object.values(parts)) if (other !== part) await expect(other).toBeHidden()
+    await expect.poll(async () => (await boxOf(part)).height).toBeGreaterThan(500)
+    await page.getByRole('button', { name: `Shrink the ${name}` }).click()
+    for (const other of Object.values(parts)) await expect(other).toBeVisible()
+  }
+  await page.getByRole('button', { name: 'Enlarge the code' }).click()
+  await page.locator('article a[data-panel=checks]').click()
+  await expect(page.getByRole('tab', { name: /^Checks/, selected: true })).toBeVisible()
+})
+
+test('[U27] opening a panel moves no tab, and a panel keeps what was typed into it', async ({ page }) => {
   await openLesson(page, BUS)
-  await expect(page.getByRole('tablist', { name: 'Panels' })).toBeHidden()
   await page.locator('article a[data-request]').first().click()
   await expect(page.getByRole('heading', { name: /^20\d / })).toBeVisible(SLOW)
-  await expect(page.getByTestId('editor')).toBeHidden()
-  expect(await outside(page)).toEqual([])
-  await openPanel(page, 'Bus')
-  await page.getByRole('button', { name: /^Messages/ }).click()
-  await expect(page.getByRole('option').first().getByText(/order/)).toBeInViewport()
-  await page.keyboard.press('Alt+Shift+c')
-  await expect(page.getByTestId('editor')).toBeVisible()
-  await expect(page.getByRole('tablist', { name: 'Panels' })).toBeHidden()
+  await openPanel(page, 'Traces')
+  const filter = page.getByRole('tabpanel').locator('input').first()
+  await filter.fill('orders')
+  const places = () =>
+    tabs(page)
+      .getByRole('tab')
+      .evaluateAll((all) => all.map((tab) => [tab.id, tab.getBoundingClientRect().x]))
+  const before = await places()
+  for (const panel of ['Experiment', 'Preview', 'Terminal', 'Events', 'Faults', 'Bus', 'Logs', 'Checks', 'Traces']) {
+    await openPanel(page, panel)
+    expect((await places()).slice(0, before.length), panel).toEqual(before)
+  }
+  await expect(filter).toHaveValue('orders')
 })
 
-test('[U9] at 1024 px the button that starts the lab shows it', async ({ page }) => {
-  await page.route('**/sandbox/**', () => {})
-  await page.setViewportSize({ width: 1024, height: 768 })
-  await openLesson(page)
-  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run' }).press('Enter')
-  await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible()
-  await expect(page.getByTestId('editor')).toBeHidden()
-  expect(await page.evaluate(() => document.activeElement!.getAttribute('data-pane'))).toBe('panels')
+test('[U28] the first lesson has neither a seed nor a choice of place, and a later one has both', async ({ page }) => {
+  await withoutLab(page)
+  const controls = [page.getByRole('textbox', { name: 'seed' }), page.getByRole('button', { name: /^Labs run/ })]
+  await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
+  await expect(page.getByRole('region', { name: 'Virtual time' })).toBeVisible()
+  for (const control of controls) await expect(control).toHaveCount(0)
+  await page.goto('./#/lesson/04-resilience/02-retries')
+  for (const control of controls) await expect(control).toBeVisible()
 })
 
 test('a phone has the outline, which leads from the lab to its place in the text', async ({ page }) => {

@@ -6,6 +6,7 @@ import type { Page } from '@playwright/test'
 /** The address of a lesson with two services. */
 export const LESSON = './#/lesson/04-resilience/01-timeouts'
 export const PHONE = { width: 390, height: 844 }
+export const LAPTOP = { width: 1280, height: 720 }
 export const DESKTOP = { width: 1440, height: 900 }
 
 /** Opens a lesson, and waits until its editor accepts typing. */
@@ -14,9 +15,17 @@ export async function openLesson(page: Page, address = LESSON): Promise<void> {
   await editorReady(page)
 }
 
+/** Waits until the editor accepts typing. If the lesson opens in Watch, changes to Write. */
 export async function editorReady(page: Page): Promise<void> {
-  await page.locator('.monaco-editor .view-line').first().waitFor()
+  const line = page.locator('.monaco-editor .view-line').filter({ visible: true })
+  const watching = page.getByRole('button', { name: 'Watch', exact: true, pressed: true })
+  await line.or(watching).first().waitFor()
+  if (await watching.isVisible()) await chooseLayout(page, 'Write')
+  await line.first().waitFor()
 }
+
+export const chooseLayout = (page: Page, name: 'Write' | 'Watch'): Promise<void> =>
+  page.getByRole('group', { name: 'Layout' }).getByRole('button', { name, exact: true }).click()
 
 /** Python starts slowly while other tests keep the machine busy. */
 export const SLOW = { timeout: 90_000 }

@@ -23,9 +23,8 @@ export function useContainers(md: MarkdownIt): void {
         const token = tokens[i]!
         if (token.nesting !== 1) return CLOSINGS[name] ?? '</div>\n'
         const shown = titles.renderInline(titleOf(token, name, title))
-        const step = token.attrGet(STEP)
         if (name === 'predict') return prediction(String(token.attrGet(PREDICTION)), shown)
-        return step === null ? opening(name, shown) : exercise(String(step), shown)
+        return name === 'exercise' ? exercise(token, shown) : opening(name, shown)
       },
     })
   }
@@ -33,6 +32,8 @@ export function useContainers(md: MarkdownIt): void {
 
 /** The attribute with the id of an exercise that is ticked off automatically. */
 export const STEP = 'data-step'
+/** The attribute with the layout that an exercise asks for. */
+export const LAYOUT = 'data-layout'
 
 /** The text after the container's name, which is its title. */
 export const titleOf = ({ info }: Token, name: string, otherwise = CONTAINERS[name]!): string =>
@@ -47,8 +48,13 @@ const prediction = (number: string, title: string): string =>
   `<div class="callout callout-predict" role="group" ${PREDICTION}="${number}"><p class="callout-title">${title}</p>\n`
 
 /** src/page/ui/lesson/StepTicks.tsx ticks the exercise. */
-const exercise = (id: string, title: string): string =>
-  `<div class="callout callout-exercise" role="note" ${STEP}="${id}"><p class="callout-title"><i class="tick" role="img" aria-label="To do"></i>${title}</p>\n`
+function exercise(token: Token, title: string): string {
+  const attributes = [STEP, LAYOUT].flatMap((name) =>
+    token.attrGet(name) === null ? [] : ` ${name}="${token.attrGet(name)}"`,
+  )
+  const tick = token.attrGet(STEP) === null ? '' : '<i class="tick" role="img" aria-label="To do"></i>'
+  return `<div class="callout callout-exercise" role="note"${attributes.join('')}><p class="callout-title">${tick}${title}</p>\n`
+}
 
 function opening(name: string, title: string): string {
   // A hint is folded until the learner opens it.

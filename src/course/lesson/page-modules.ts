@@ -3,7 +3,18 @@ import type { CourseText } from './course-text.ts'
 import { withoutModelAnswers } from './hide-solutions.ts'
 
 /** The part of a lesson that a page needs for its card. Mutants are only for the author. */
-export const cardOf = ({ id, part, order, title, summary, minutes, points, guards, sitting }: Lesson): LessonCard => ({
+export const cardOf = ({
+  id,
+  part,
+  order,
+  title,
+  summary,
+  minutes,
+  points,
+  guards,
+  sitting,
+  introduces,
+}: Lesson): LessonCard => ({
   id,
   part,
   order,
@@ -13,6 +24,7 @@ export const cardOf = ({ id, part, order, title, summary, minutes, points, guard
   points,
   ...(sitting ? { isSitting: true } : {}),
   ...(sitting?.daily ? { daily: true } : {}),
+  ...(introduces ? { introduces } : {}),
   ...(guards?.length ? { guardCount: guards.length } : {}),
 })
 

@@ -88,7 +88,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   const mutants = readMutants(files, conditions.checks, problems)
   following.push(...labProblems.map((p) => ({ ...p, file: sourceOf(p.file, files, data.template) })))
   const { sitting, wrongRepairs } = front.data && lab ? readSitting(files, { id, start, lab, front }, problems) : {}
-  const { summary, objectives, minutes, open, seeds, points, guards, sources, runtime } = data
+  const { summary, objectives, minutes, open, seeds, points, guards, sources, runtime, layout, introduces } = data
   const lesson = {
     id,
     part,
@@ -110,6 +110,8 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     ...(steps.length === 0 ? {} : { steps }),
     ...(predictions.length === 0 ? {} : { predictions }),
     ...(runtime === undefined ? {} : { runtime }),
+    ...(layout === undefined ? {} : { layout }),
+    ...(introduces === undefined ? {} : { introduces }),
     ...(sitting ? { sitting } : {}),
     ...(guards ? { guards } : {}),
   }

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { faultScopeSchema, faultSpecSchema } from '../../contract/faults.ts'
+import { ADVANCED_CONTROLS, LAYOUTS } from '../../contract/workbench.ts'
 import { parseHex, toHex } from './colour.ts'
 import { reportAddress } from './report-address.ts'
 
@@ -144,6 +145,16 @@ export const frontmatterSchema = z.strictObject({
     .optional()
     .describe('A folder of sandbox-templates/ that start/ is laid over; leave it out if start/ holds every file'),
   open: z.array(text).min(1).describe('The files opened at first, in order; the first is in front'),
+  layout: z
+    .enum(LAYOUTS)
+    .optional()
+    .describe('watch opens the lesson with the lab in place of the code; write, the default, shows both'),
+  introduces: z
+    .array(z.enum(ADVANCED_CONTROLS))
+    .optional()
+    .describe(
+      'Controls that this lesson explains and earlier lessons hide: all-tabs, seed, places or point-of-no-return',
+    ),
   runtime: z
     .enum(['local', 'webcontainer'])
     .optional()

@@ -2,8 +2,9 @@ import type { Token } from 'markdown-it'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Condition, LessonStep } from '../../contract/steps.ts'
 import type { SavedRequest } from '../../contract/lesson.ts'
+import { LAYOUTS } from '../../contract/workbench.ts'
 import { readCondition, WrongCondition, type ConditionTargets } from './step-conditions.ts'
-import { STEP, titleOf } from './containers.ts'
+import { LAYOUT, STEP, titleOf } from './containers.ts'
 import { directivesOf, type Directive } from './directives.ts'
 import { slug } from './slug.ts'
 
@@ -15,11 +16,13 @@ export interface StepOptions {
   problems: SourceProblem[]
 }
 
-/** Finds the exercises that have a condition, and gives each an id. */
+/** Finds the exercises that have a condition, and gives each an id. Also reads the layout of each exercise. */
 export function readSteps(tokens: Token[], options: StepOptions): LessonStep[] {
   const steps: LessonStep[] = []
   for (const token of tokens) {
-    const lines = token.type === 'container_exercise_open' ? directivesOf(token) : []
+    const directives = token.type === 'container_exercise_open' ? directivesOf(token) : []
+    for (const directive of directives) if (directive.name === 'layout') readLayout(token, directive, options)
+    const lines = directives.filter(({ name }) => name === 'when')
     if (lines.length === 0) continue
     const title = titleOf(token, 'exercise')
     const name = slug(title) || 'step'
@@ -29,6 +32,18 @@ export function readSteps(tokens: Token[], options: StepOptions): LessonStep[] {
     steps.push({ id, title, when: lines.flatMap((line) => readOne(line, options) ?? []) })
   }
   return steps
+}
+
+function readLayout(token: Token, { value, line }: Directive, { file, line: first, problems }: StepOptions): void {
+  const layout = LAYOUTS.find((name) => name === value.toLowerCase())
+  if (layout !== undefined) return token.attrSet(LAYOUT, layout)
+  problems.push({
+    file,
+    line: first + line,
+    key: 'layout',
+    message: `there is no layout ${value}`,
+    help: 'Write `layout: write` to show the code and the lab, or `layout: watch` to show only the lab.',
+  })
 }
 
 /** Returns null if the condition is invalid, and adds the reason to the problems. */

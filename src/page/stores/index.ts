@@ -33,7 +33,7 @@ export type {
 export { PANELS, PANEL_KEYS, PANEL_TITLES, type PanelId } from './contract.ts'
 export { countOf, parting, pastMoment } from './time-travel.ts'
 export type { LeftRun } from './left-run.ts'
-export { type LogSource, type Sheet, type UiState } from './ui.ts'
+export { type Enlargeable, type LogSource, type Sheet, type UiState } from './ui.ts'
 export { chosenPlace, type Place } from './runtime-choice.ts'
 
 export type { HeldBack } from './hot-reload.ts'

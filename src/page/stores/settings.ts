@@ -1,6 +1,7 @@
 import * as z from 'zod/mini'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { paceSchema } from '../../contract/commands.ts'
+import { LAYOUTS, type Layout } from '../../contract/workbench.ts'
 import type { Pace } from './contract.ts'
 import type { SettingsStorage } from './ports.ts'
 
@@ -10,7 +11,9 @@ const settingsSchema = z.object({
   pace: paceSchema,
   /** Sizes of the resizable panes by group, in per cent. */
   layout: z.record(z.string(), z.record(z.string(), z.number())),
-  /** The folded panes for each page width: `wide` or `narrow`. */
+  /** The layout that the learner chose in each lesson. */
+  layouts: z.record(z.string(), z.enum(LAYOUTS)),
+  /** The folded panes, under `wide`. Only the text stays folded from one page to the next. */
   folded: z.record(z.string(), z.array(z.string())),
   /**
    * Where labs run. `lesson` leaves it to the lesson, which uses the page's own sandbox by default. `host` is this
@@ -41,6 +44,8 @@ export interface SettingsState extends Settings {
   setTheme(theme: Theme): void
   setPace(pace: Pace): void
   setLayout(group: string, sizes: Record<string, number>): void
+  /** Null leaves the choice to the lesson. */
+  chooseLayout(lessonId: string, layout: Layout | null): void
   setFolded(width: string, panes: readonly string[]): void
   setLastLesson(lessonId: string): void
   setRuntime(runtime: Settings['runtime']): void
@@ -59,6 +64,7 @@ const DEFAULTS: Settings = {
   theme: 'system',
   pace: { mode: 'paced', speed: 1 },
   layout: {},
+  layouts: {},
   folded: {},
   lastLesson: '',
   typed: [],
@@ -83,6 +89,10 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     setTheme: (theme) => set({ theme }),
     setPace: (pace) => set({ pace }),
     setLayout: (group, sizes) => set({ layout: { ...get().layout, [group]: sizes } }),
+    chooseLayout(lessonId, layout) {
+      const { [lessonId]: _former, ...others } = get().layouts
+      set({ layouts: layout === null ? others : { ...others, [lessonId]: layout } })
+    },
     setFolded: (width, panes) => set({ folded: { ...get().folded, [width]: [...panes] } }),
     setLastLesson: (lastLesson) => set({ lastLesson }),
     setRuntime: (runtime) => set({ runtime }),
@@ -97,8 +107,23 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     allowHost: (address) =>
       set({ hosts: [...get().hosts.filter((other) => other !== address), address].slice(-KEPT_HOSTS) }),
   }))
-  store.subscribe(({ theme, pace, layout, folded, lastLesson, typed, reading, tabs, runtime, hosts, name, wraps }) =>
-    storage.write({ theme, pace, layout, folded, lastLesson, typed, reading, tabs, runtime, hosts, name, wraps }),
+  store.subscribe(
+    ({ theme, pace, layout, layouts, folded, lastLesson, typed, reading, tabs, runtime, hosts, name, wraps }) =>
+      storage.write({
+        theme,
+        pace,
+        layout,
+        layouts,
+        folded,
+        lastLesson,
+        typed,
+        reading,
+        tabs,
+        runtime,
+        hosts,
+        name,
+        wraps,
+      }),
   )
   return store
 }

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { SavedRequest } from '../../contract/lesson.ts'
+import type { Layout } from '../../contract/workbench.ts'
 import type { Ns, PanelId } from './contract.ts'
 import type { LeftRun } from './left-run.ts'
 
@@ -16,6 +17,9 @@ export type LogSource =
 export type Sheet = 'prose' | 'code' | 'panels'
 
 export type MetricsView = 'services' | 'explore' | 'dashboards' | 'alerts'
+
+/** The parts that can take all the room beside the text. */
+export type Enlargeable = 'code' | 'map' | 'panel'
 
 /** A request in the panel Traces: its number there, and the name of its log. */
 interface TracedRequest {
@@ -44,11 +48,16 @@ export interface UiState {
   /** A place in the code to show; `nonce` distinguishes two equal requests. */
   reveal: { path: string; line: number; nonce: number } | null
   sheet: Sheet
+  /** Null until something changes the layout that the lesson opened in. */
+  layout: Layout | null
+  enlarged: Enlargeable | null
   /** Grows each time a link asks for a part of the page, even if that part is already in front. */
   asked: number
 
   showPanel(panel: PanelId): void
   showSheet(sheet: Sheet): void
+  setLayout(layout: Layout): void
+  enlarge(part: Enlargeable | null): void
   selectProcess(process: string | null): void
   filterLogs(filter: string): void
   /** Shows all entries of a service, or of a request and all that it caused. */
@@ -77,7 +86,17 @@ export type UiStore = StoreApi<UiState>
 export function createUi(): UiStore {
   const now = { cursor: null, selectedSeq: null, range: null }
   return createStore<UiState>()((set, get) => {
-    const ask = (sheet: Sheet) => ({ sheet, asked: get().asked + 1 })
+    /** Brings a part of the page into view, in every layout. */
+    const ask = (sheet: Sheet): Partial<UiState> => {
+      const { asked, enlarged, layout } = get()
+      const isCovered = sheet !== 'prose' && enlarged !== (sheet === 'code' ? 'code' : 'panel')
+      return {
+        sheet,
+        asked: asked + 1,
+        enlarged: isCovered ? null : enlarged,
+        layout: sheet === 'code' ? 'write' : layout,
+      }
+    }
     return {
       panel: 'requests',
       source: { kind: 'run' },
@@ -90,10 +109,14 @@ export function createUi(): UiStore {
       sending: null,
       reveal: null,
       sheet: 'prose',
+      layout: null,
+      enlarged: null,
       asked: 0,
 
       showPanel: (panel) => set({ panel, ...ask('panels') }),
       showSheet: (sheet) => set(ask(sheet)),
+      setLayout: (layout) => set({ layout }),
+      enlarge: (enlarged) => set({ enlarged }),
       selectProcess: (selectedProcess) => set({ selectedProcess }),
       filterLogs: (logFilter) => set({ logFilter }),
       showLogs: (of) =>

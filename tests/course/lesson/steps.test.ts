@@ -28,6 +28,13 @@ describe('[D1] an exercise names what it waits for', () => {
       'cut-it-2',
     ])
   })
+  it('[U25] and may name its layout, with or without a condition', () => {
+    expect(html(exercise('layout: Watch'))).toContain('role="note" data-layout="watch"><p class="callout-title">Cut it')
+    expect(withBody(exercise('layout: write', 'when: checks pass')).lesson.steps![0]!.when).toHaveLength(1)
+    expect(withBody(exercise('layout: wide')).problems).toMatchObject([
+      { line: BEFORE + 2, message: 'there is no layout wide', help: expect.stringContaining('`layout: watch`') },
+    ])
+  })
   it('or is an ordinary one', () => expect(withBody('::: exercise\nDo it.\n:::\n').lesson.steps).toBeUndefined())
 
   const slow = { spec: { type: 'latency' }, to: 'orders' }

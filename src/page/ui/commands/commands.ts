@@ -14,10 +14,10 @@ import {
 } from '../../stores/index.ts'
 import { toEvent } from '../panels/shared-state/next-event.ts'
 import { editorActions } from '../editor/actions.ts'
-import { foldedPanes, NARROW, withToggled, type PaneId } from '../lesson/layout.ts'
 import type { Command, PageActions } from './command.ts'
 import { checkCommands } from './check-commands.ts'
 import { courseCommands, destinations } from './course-commands.ts'
+import { layoutCommands } from './layout-commands.ts'
 import { apply, runAgain } from './run-commands.ts'
 import { inSitting } from './sitting-commands.ts'
 import { deleteFile, undos } from './undo.ts'
@@ -37,6 +37,7 @@ export function commandsOf(app: AppStores, stores: LessonStores, page: PageActio
       ...time(stores, page),
       ...files(stores, page),
       ...view(app, stores, page),
+      ...layoutCommands(app, stores),
       ...places(app, stores, page),
     ],
     stores,
@@ -271,12 +272,6 @@ function files({ lesson, workspace, ui, folder }: LessonStores, page: PageAction
   ]
 }
 
-const FOLDS = [
-  ['prose', 'the lesson text', 'Alt+Shift+T'],
-  ['code', 'the code', 'Alt+Shift+C'],
-  ['panels', 'the lab', 'Alt+Shift+L'],
-] as const
-
 /** Whether the lab or the log of a run has a broker. */
 const hasBroker = ({ lab, events }: RunState): boolean =>
   (lab?.services.some(isBroker) ?? false) || events.some(({ kind }) => kind.startsWith('bus.'))
@@ -291,11 +286,6 @@ const MISSING: Partial<Record<PanelId, (run: RunState) => string>> = {
 }
 
 function view(app: AppStores, { run, ui }: LessonStores, page: PageActions): Command[] {
-  const toggle = (pane: PaneId) => {
-    const isNarrow = window.matchMedia(NARROW).matches
-    const { setFolded } = app.settings.getState()
-    setFolded(isNarrow ? 'narrow' : 'wide', withToggled(foldedPanes(app.settings.getState(), isNarrow), pane, isNarrow))
-  }
   const settings = app.settings.getState()
   return [
     { id: 'palette', title: 'Command palette', group: 'View', keys: 'Ctrl+K', run: page.openPalette },
@@ -310,13 +300,6 @@ function view(app: AppStores, { run, ui }: LessonStores, page: PageActions): Com
         if (missing) page.tell(missing)
         else ui.getState().showPanel(panel)
       },
-    })),
-    ...FOLDS.map(([pane, title, keys]): Command => ({
-      id: `fold-${pane}`,
-      title: `Fold or show ${title}`,
-      group: 'View',
-      keys,
-      run: () => toggle(pane),
     })),
     { id: 'pane', title: 'Next pane', group: 'View', keys: 'F6', run: page.nextPane },
     {

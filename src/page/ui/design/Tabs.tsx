@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import {
+  Activity,
   useEffect,
   useId,
   useLayoutEffect,
@@ -11,7 +12,7 @@ import {
 } from 'react'
 import { Button } from './Button.tsx'
 import { classes } from './classes.ts'
-import { fitting, leastUsed } from './fitting-tabs.ts'
+import { fixedTabs } from './fitting-tabs.ts'
 import { Menu } from './Menu.tsx'
 import styles from './Tabs.module.css'
 
@@ -21,6 +22,10 @@ export interface TabItem<Id extends string = string> {
   /** Shown after the title, such as a count or a mark. */
   extra?: ReactNode
   content: ReactNode
+  /** Keeps the content's state while another tab is selected. Its effects do not run meanwhile. */
+  keepsState?: boolean
+  /** Puts this tab and those after it into the menu, even if they would fit. */
+  startsMenu?: boolean
 }
 
 interface TabsProps<Id extends string> {
@@ -30,24 +35,35 @@ interface TabsProps<Id extends string> {
   selected: Id
   onSelect(id: Id): void
   className?: string
-  /**
-   * Tabs that move into a "More" menu if not all fit, in this order, except that recently used ones move last. Without
-   * this, the row scrolls.
-   */
-  rare?: readonly Id[]
+  /** Moves the last tabs into a "More" menu if not all fit. Without this, the row scrolls. */
+  hasMenu?: boolean
+  /** Shown at the end of the row. */
+  tools?: ReactNode
 }
 
-/** Tabs with panels; only the selected panel is mounted. The component fills its container and scrolls inside. */
-export function Tabs<Id extends string>({ label, items, selected, onSelect, className, rare }: TabsProps<Id>) {
+/** Tabs with panels. The component fills its container and scrolls inside. */
+export function Tabs<Id extends string>({
+  label,
+  items,
+  selected,
+  onSelect,
+  className,
+  hasMenu,
+  tools,
+}: TabsProps<Id>) {
   const base = useId()
   const list = useRef<HTMLDivElement>(null)
   const row = useRef<HTMLDivElement>(null)
   const width = useWidth(row)
   const [used, setUsed] = useState<readonly Id[]>([selected])
   if (used.at(-1) !== selected) setUsed([...used.filter((id) => id !== selected), selected])
-  const ids = rare === undefined ? items.map(({ id }) => id) : fitting(items, width, selected, leastUsed(rare, used))
-  const [shown, hidden] = [items.filter(({ id }) => ids.includes(id)), items.filter(({ id }) => !ids.includes(id))]
-  const front = items.find(({ id }) => id === selected)
+  const titles = items.map(({ title }) => title)
+  const most = items.findIndex(({ startsMenu }) => startsMenu)
+  const fixed = hasMenu ? fixedTabs(titles, width, most < 0 ? items.length : most) : items.length
+  // The tab that was last opened from the menu has the place after the fixed ones.
+  const guest = used.findLast((id) => items.findIndex((item) => item.id === id) >= fixed)
+  const shown = items.filter(({ id }, i) => i < fixed || id === guest)
+  const hidden = items.filter((item) => !shown.includes(item))
   useEffect(() => keepInSight(list.current!), [selected])
   const walk = (event: KeyboardEvent<HTMLElement>) => {
     const next = nextTab(
@@ -62,51 +78,57 @@ export function Tabs<Id extends string>({ label, items, selected, onSelect, clas
   }
   return (
     <div className={classes(styles.tabs, className)}>
-      <div ref={row} className={styles.row}>
-        <div ref={list} role="tablist" aria-label={label} className={styles.list} onKeyDown={walk}>
-          {shown.map(({ id, title, extra }) => (
-            <button
-              key={id}
-              type="button"
-              role="tab"
-              id={`${base}${id}`}
-              aria-selected={id === selected}
-              aria-controls={id === selected ? `${base}panel` : undefined}
-              tabIndex={id === selected ? 0 : -1}
-              className={styles.tab}
-              onClick={() => onSelect(id)}
+      <div className={styles.bar}>
+        <div ref={row} className={styles.row}>
+          <div ref={list} role="tablist" aria-label={label} className={styles.list} onKeyDown={walk}>
+            {shown.map(({ id, title, extra }) => (
+              <button
+                key={id}
+                type="button"
+                role="tab"
+                id={`${base}${id}`}
+                aria-selected={id === selected}
+                aria-controls={id === selected ? `${base}${id}-panel` : undefined}
+                tabIndex={id === selected ? 0 : -1}
+                className={styles.tab}
+                onClick={() => onSelect(id)}
+              >
+                {title}
+                {extra}
+              </button>
+            ))}
+          </div>
+          {hidden.length > 0 && (
+            <Menu
+              label={`More ${label.toLowerCase()}`}
+              entries={hidden.map(({ id, title }) => ({ id, title, onSelect: () => onSelect(id) }))}
             >
-              {title}
-              {extra}
-            </button>
-          ))}
+              <Button variant="quiet" size="sm" className={styles.more}>
+                <span className={guest === undefined ? undefined : 'visually-hidden'}>More</span>
+                <ChevronDown aria-hidden="true" />
+              </Button>
+            </Menu>
+          )}
         </div>
-        {hidden.length > 0 && (
-          <Menu
-            label={`More ${label.toLowerCase()}`}
-            entries={hidden.map(({ id, title }) => ({ id, title, onSelect: () => onSelect(id) }))}
-          >
-            <Button variant="quiet" size="sm" className={styles.more}>
-              More
-              <ChevronDown aria-hidden="true" />
-            </Button>
-          </Menu>
-        )}
+        {tools}
       </div>
-      {front !== undefined && (
-        <div
-          key={front.id}
-          role="tabpanel"
-          id={`${base}panel`}
-          aria-labelledby={`${base}${front.id}`}
-          tabIndex={0}
-          className={styles.panel}
-        >
-          {/* Headings inside the panel start below this level. */}
-          <h2 className="visually-hidden">{front.title}</h2>
-          {front.content}
-        </div>
-      )}
+      {items
+        .filter(({ id, keepsState }) => id === selected || (keepsState && used.includes(id)))
+        .map(({ id, title, content }) => (
+          <Activity key={id} mode={id === selected ? 'visible' : 'hidden'}>
+            <div
+              role="tabpanel"
+              id={`${base}${id}-panel`}
+              aria-labelledby={`${base}${id}`}
+              tabIndex={0}
+              className={styles.panel}
+            >
+              {/* Headings inside the panel start below this level. */}
+              <h2 className="visually-hidden">{title}</h2>
+              {content}
+            </div>
+          </Activity>
+        ))}
     </div>
   )
 }

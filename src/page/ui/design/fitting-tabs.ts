@@ -1,38 +1,19 @@
-/**
- * px for a tab without its title, for the gap to the next one, and for the "More" button. `narrow` matches
- * Tabs.module.css.
- */
-const SPACE = { narrow: { tab: 12, more: 58, edge: 8 }, wide: { tab: 20, more: 66, edge: 16 } }
-const NARROW = 470
-const LETTER = 7.5
+/** In px: a tab without its title, the button that opens the menu, and the row's own padding. See Tabs.module.css. */
+const SPACE = { narrow: { tab: 12, menu: 28, edge: 8 }, wide: { tab: 20, menu: 28, edge: 16 } }
+const NARROW = 700
+const LETTER = 7.2
 
 /**
- * Returns the order in which tabs move into the menu: first those that were never opened, then the others, the latest
- * last.
+ * Returns how many tabs have a fixed place in a row. If there are more, room is left for any one of those, so opening
+ * it moves no other tab. Widths are estimated from the titles, so that nothing has to be rendered twice.
  */
-export const leastUsed = <Id extends string>(rare: readonly Id[], used: readonly Id[]): readonly Id[] => [
-  ...rare.filter((id) => !used.includes(id)),
-  ...used,
-]
-
-/**
- * Returns the tabs that fit into a row, always including the selected one. `rare`: the tabs to leave out first, in this
- * order. Widths are estimated from the titles, so that nothing has to be rendered twice.
- */
-export function fitting<Id extends string>(
-  items: readonly { id: Id; title: string }[],
-  width: number,
-  selected: Id,
-  rare: readonly Id[],
-): readonly Id[] {
-  const { tab, more, edge } = width <= NARROW ? SPACE.narrow : SPACE.wide
-  const widthOf = (ids: readonly Id[]) =>
-    items.reduce((sum, { id, title }) => sum + (ids.includes(id) ? title.length * LETTER + tab : 0), edge)
-  let shown = items.map(({ id }) => id)
-  if (width === 0 || widthOf(shown) <= width) return shown
-  for (const id of rare) {
-    if (widthOf(shown) + more <= width) break
-    if (id !== selected) shown = shown.filter((other) => other !== id)
-  }
-  return shown
+export function fixedTabs(titles: readonly string[], width: number, most = titles.length): number {
+  const { tab, menu, edge } = width <= NARROW ? SPACE.narrow : SPACE.wide
+  const widths = titles.map((title) => title.length * LETTER + tab)
+  const needed = (count: number) =>
+    widths.slice(0, count).reduce((sum, one) => sum + one, edge) +
+    (count === widths.length ? 0 : menu + Math.max(...widths.slice(count)))
+  let count = most
+  while (width > 0 && count > 1 && needed(count) > width) count--
+  return count
 }

@@ -5,7 +5,7 @@ import brand from '../brand/Brand.module.css'
 import { MARK } from '../brand/mark.ts'
 import { placeOf } from '../course/lesson-position.ts'
 import header from '../lesson/LessonHeader.module.css'
-import { foldedPanes, NARROW, PHONE, sharesOf } from '../lesson/layout.ts'
+import { isTextFolded, PHONE, textShare } from '../lesson/layout.ts'
 import pane from '../lesson/Pane.module.css'
 import prose from '../lesson/Prose.module.css'
 import { textHtml } from '../lesson/text-html.ts'
@@ -22,7 +22,7 @@ export interface CourseOutline {
 /** Returns a lesson's page with only its title and its text. */
 export function pageHtml(lesson: Lesson, { title, cards }: CourseOutline, settings: TextSettings): string {
   const isPhone = window.matchMedia(PHONE).matches
-  const isFolded = !isPhone && foldedPanes(settings, window.matchMedia(NARROW).matches).includes('prose')
+  const isFolded = !isPhone && isTextFolded(settings)
   const text = `
 <div class="${pane.scroll}" tabindex="-1" data-scrolls${isFolded ? ' hidden' : ''}>
   <article class="${prose.prose}" tabindex="-1" aria-label="Lesson text" data-print>
@@ -61,7 +61,6 @@ function titleHtml({ id, part, title }: Lesson, cards: readonly LessonCard[]): s
 
 /** Reserves space for the code and the lab beside the text. */
 function inPanes(text: string, settings: TextSettings): string {
-  const { prose, code, panels } = sharesOf(settings, window.innerWidth, window.matchMedia(NARROW).matches)
-  const line = `<i class="${styles.line}"></i>`
-  return `<div class="${pane.pane}" style="flex: ${prose} 1 0">${text}</div>${line}<div style="flex: ${code} 1 0"></div>${line}<div style="flex: ${panels} 1 0"></div>`
+  const share = textShare(settings, window.innerWidth)
+  return `<div class="${pane.pane}" style="flex: ${share} 1 0">${text}</div><i class="${styles.line}"></i><div style="flex: ${100 - share} 1 0"></div>`
 }

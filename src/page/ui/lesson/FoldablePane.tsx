@@ -1,30 +1,33 @@
 import { ChevronsLeftRight } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { useContext, type ReactNode } from 'react'
 import { IsShown } from '../../stores/index.ts'
 import styles from './FoldablePane.module.css'
 
-/** A pane that can be folded to a narrow rail with its name. Its content keeps its state. */
-export function FoldablePane({
-  title,
-  isFolded,
-  onOpen,
-  children,
-}: {
-  title: string
+interface FoldablePaneProps {
   isFolded: boolean
-  onOpen(): void
+  /** A narrow button that takes the place of the folded pane. */
+  rail?: { title: string; onOpen(): void }
   children: ReactNode
-}) {
+}
+
+/** A pane that can be folded away. Its content keeps its state. */
+export function FoldablePane({ isFolded, rail, children }: FoldablePaneProps) {
+  const isParentShown = useContext(IsShown)
   return (
     <>
-      {isFolded && (
-        <button type="button" className={styles.rail} aria-label={`Show ${title.toLowerCase()}`} onClick={onOpen}>
+      {isFolded && rail !== undefined && (
+        <button
+          type="button"
+          className={styles.rail}
+          aria-label={`Show ${rail.title.toLowerCase()}`}
+          onClick={rail.onOpen}
+        >
           <ChevronsLeftRight aria-hidden="true" />
-          <span>{title}</span>
+          <span>{rail.title}</span>
         </button>
       )}
       <div className={styles.content} hidden={isFolded}>
-        <IsShown value={!isFolded}>{children}</IsShown>
+        <IsShown value={isParentShown && !isFolded}>{children}</IsShown>
       </div>
     </>
   )

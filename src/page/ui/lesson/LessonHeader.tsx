@@ -1,4 +1,5 @@
 import { Command as CommandIcon, Keyboard } from 'lucide-react'
+import { Suspense } from 'react'
 import {
   summariseChecks,
   useCheckCount,
@@ -10,11 +11,15 @@ import {
 import { Brand } from '../brand/Brand.tsx'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { IconButton } from '../design/index.ts'
+import { PlaceButton } from '../places/PlaceButton.tsx'
+import { DeployButton } from '../sitting/lazy-sitting.ts'
 import { ThemeButton } from '../ThemeButton.tsx'
 import { useIsPhone } from '../use-media-query.ts'
+import { LayoutSwitch } from './LayoutSwitch.tsx'
 import { LessonSteps } from './LessonSteps.tsx'
 import { LessonTitle } from './LessonTitle.tsx'
 import { Outline } from './Outline.tsx'
+import { RunControls } from './RunControls.tsx'
 import styles from './LessonHeader.module.css'
 
 export function LessonHeader() {
@@ -36,6 +41,23 @@ export function LessonHeader() {
         {sitting === undefined && <Outline />}
       </LessonTitle>
       <ChecksPassed />
+      {!isPhone && (
+        <>
+          <LayoutSwitch />
+          <div className={styles.run}>
+            {sitting === undefined ? (
+              <>
+                <RunControls />
+                <PlaceButton />
+              </>
+            ) : (
+              <Suspense>
+                <DeployButton />
+              </Suspense>
+            )}
+          </div>
+        </>
+      )}
       <div className={styles.tools}>
         {!isPhone && sitting === undefined && <LessonSteps />}
         <ThemeButton keys="Alt+T" />

@@ -18,6 +18,7 @@ const SHEETS: { id: Sheet; title: string; Icon: typeof Code }[] = [
 /** Shows one part at a time: the text first, with code and panels over it in full height. Run is always visible. */
 export function PhoneLayout() {
   const sheet = useUi((ui) => ui.sheet)
+  const isPanelEnlarged = useUi((ui) => ui.enlarged === 'panel')
   return (
     <main className={styles.layout}>
       <div className={styles.sheets}>
@@ -26,14 +27,16 @@ export function PhoneLayout() {
         </div>
         {sheet === 'code' && (
           <div className={classes(styles.sheet, styles.over)}>
-            <EditorPane withRun={false} />
+            <EditorPane />
           </div>
         )}
         {sheet === 'panels' && (
           <div className={classes(styles.sheet, styles.over)}>
-            <div className={styles.map}>
-              <ServiceMap snug />
-            </div>
+            {!isPanelEnlarged && (
+              <div className={styles.map}>
+                <ServiceMap snug />
+              </div>
+            )}
             <div className={styles.deck}>
               <PanelDeck />
             </div>

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
-import { useLesson, useLessonStores } from '../../stores/index.ts'
+import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
 import { clickAgain } from '../early/early-clicks.ts'
 import { armedIdOf, useArmedFaults } from './active-faults.ts'
 import { copyCode } from './copy-code.ts'
@@ -7,12 +7,15 @@ import { LessonText } from './LessonText.tsx'
 import { PANE } from './panes.ts'
 import type { Guess } from './Predictions.tsx'
 import { followProseLink } from './prose-links.ts'
+import { followStep } from './write-or-watch.ts'
 
 const StepTicks = lazy(() => import('./StepTicks.tsx'))
+const ShowCodeButtons = lazy(() => import('./ShowCodeButtons.tsx'))
 const Predictions = lazy(() => import('./Predictions.tsx'))
 
 /** The lesson's text, whose links act on the lab. */
 export function Prose() {
+  const app = useAppStores()
   const lesson = useLesson()
   const stores = useLessonStores()
   const text = useRef<HTMLElement>(null)
@@ -26,12 +29,16 @@ export function Prose() {
     if (copy !== null) return void copyCode(copy)
     const link = event.target.closest('a')
     const { predict, choice } = link?.dataset ?? {}
+    if (link?.matches('[data-request], [data-fault], [data-panel]')) followStep(link, app, stores)
     if (predict !== undefined) setGuess({ prediction: Number(predict), choice: Number(choice) })
     if (predict !== undefined || (link !== null && followProseLink(link, stores))) event.preventDefault()
   }
   return (
     <LessonText lesson={lesson} ref={text} onClick={onClick} {...{ [PANE]: 'prose' }}>
       <ArmedLinks text={text} />
+      <Suspense fallback={null}>
+        <ShowCodeButtons text={text} />
+      </Suspense>
       {lesson.steps !== undefined && (
         <Suspense fallback={null}>
           <StepTicks text={text} />

@@ -2,7 +2,7 @@ import { Play, RotateCw, Square } from 'lucide-react'
 import { useRun, useStarting, useUi } from '../../stores/index.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { Button, IconButton, Tooltip } from '../design/index.ts'
-import styles from './EditorBar.module.css'
+import styles from './LessonHeader.module.css'
 
 export function RunControls() {
   const command = useCommand()
@@ -12,15 +12,14 @@ export function RunControls() {
   const showSheet = useUi((ui) => ui.showSheet)
   const run = () => {
     command('run')
-    // If the lab is folded, its first start would not be visible. Learners who continue to edit still find the code
-    // beside it.
+    // Enlarged code would hide the lab as it starts.
     if (!isLive) showSheet('panels')
   }
   return (
     <div className={styles.controls} role="group" aria-label="Lab">
       {isLive && (
         <IconButton label="Stop the lab" keys="Ctrl+." size="sm" variant="secondary" onPress={() => command('stop')}>
-          <Square />
+          <Square fill="currentColor" />
         </IconButton>
       )}
       <Tooltip text={isLive ? 'Run again from the start' : 'Run the lab'} keys={isLive ? undefined : 'Ctrl+S'}>

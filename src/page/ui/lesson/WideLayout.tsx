@@ -1,23 +1,62 @@
-import { useEffect, useLayoutEffect, useRef } from 'react'
-import { Group, Panel, Separator, type GroupImperativeHandle } from 'react-resizable-panels'
-import { useAppStores, useLessonStores, useSettings } from '../../stores/index.ts'
+import { useEffect, useLayoutEffect, type ReactNode } from 'react'
+import { useAppStores, useLessonStores, useRun, useSettings, useUi } from '../../stores/index.ts'
 import { useMediaQuery } from '../use-media-query.ts'
 import { EditorPane } from './EditorPane.tsx'
+import { EnlargeButton } from './EnlargeButton.tsx'
 import { FoldablePane } from './FoldablePane.tsx'
-import { foldedPanes, NARROW, PANE_IDS, RAIL, remembered, sharesOf, withOpen, type PaneId } from './layout.ts'
+import { BOUNDARIES, chosenShare, isTextFolded, MONITOR, RAIL, textShare, type Boundary } from './layout.ts'
+import { PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
+import { mapRoom } from './map-room.ts'
+import { Notices } from './Notices.tsx'
 import { PANE } from './panes.ts'
 import { ProsePane } from './ProsePane.tsx'
-import { PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
+import { Split, type Side } from './Split.tsx'
+import { useWindowSize } from './use-window-size.ts'
+import { chooseLayout, useLayout } from './write-or-watch.ts'
 import styles from './WideLayout.module.css'
 
-/**
- * Prose, code and panels side by side, with the time bar under them all. Sizes, and which panes are folded, are
- * remembered.
- */
+/** The height of the header and the time bar together, px. */
+const BARS = 120
+/** Below this width, in px, the map would leave the panels beside it too little room. */
+const ROOM_FOR_BOTH = 640
+
+/** [U9] The text on the left, the code and the lab on the right, and the time bar under them all. */
 export function WideLayout() {
+  const { settings } = useAppStores()
+  const { ui } = useLessonStores()
+  const isFolded = useSettings(isTextFolded)
+  const width = useWindowSize('innerWidth')
+  const share = useSettings((state) => textShare(state, width))
+  const foldText = (isFolded: boolean) => settings.getState().setFolded('wide', isFolded ? ['prose'] : [])
+  useEffect(
+    () =>
+      ui.subscribe(({ asked, sheet }, before) => {
+        if (asked !== before.asked && sheet === 'prose') foldText(false)
+      }),
+    [ui, settings],
+  )
+  const text = (
+    <FoldablePane isFolded={isFolded} rail={{ title: 'Lesson text', onOpen: () => foldText(false) }}>
+      <ProsePane />
+    </FoldablePane>
+  )
   return (
     <main className={styles.layout}>
-      <Panes />
+      <Split
+        orientation="horizontal"
+        label="Width of the lesson text"
+        share={share}
+        onMove={useBoundary('text').move}
+        sides={[
+          { id: 'prose', content: text, minSize: 200, foldedSize: RAIL, isFolded, onFold: () => foldText(true) },
+          {
+            id: 'work',
+            content: <Work width={width * (1 - share / 100)} />,
+            minSize: 400,
+            isFolded: false,
+          },
+        ]}
+      />
       <div className={styles.time} tabIndex={-1} {...{ [PANE]: 'time' }}>
         <TimeBar />
       </div>
@@ -25,102 +64,98 @@ export function WideLayout() {
   )
 }
 
-function Panes() {
-  const { settings } = useAppStores()
-  const { ui } = useLessonStores()
-  const isNarrow = useMediaQuery(NARROW)
-  const folded = useSettings((state) => foldedPanes(state, isNarrow))
-  const group = useRef<GroupImperativeHandle>(null)
-  const fold = (panes: readonly PaneId[]) => settings.getState().setFolded(isNarrow ? 'narrow' : 'wide', panes)
-  const sizes = () => sharesOf(settings.getState(), window.innerWidth, isNarrow)
-
+/** The code and the lab, which share `width` px. */
+function Work({ width }: { width: number }) {
+  const app = useAppStores()
+  const stores = useLessonStores()
+  const isMonitor = useMediaQuery(MONITOR)
+  const enlarged = useUi((ui) => ui.enlarged)
+  const isWatching = useLayout() === 'watch'
+  const hasCode = enlarged === null ? !isWatching : enlarged === 'code'
+  const { chosen, move } = useBoundary(isMonitor ? 'code-beside' : 'code-above')
   useLayoutEffect(() => {
-    group.current?.setLayout(sizes())
-    // A folded pane cannot keep the focus, so it moves to the pane that was asked for.
+    // A hidden pane cannot keep the focus.
     if (document.activeElement?.checkVisibility() === false)
-      document.querySelector<HTMLElement>(`[${PANE}="${ui.getState().sheet}"]`)?.focus()
-  }, [folded, isNarrow])
-  // If something in a folded pane is asked for, unfold the pane.
-  useEffect(
-    () =>
-      ui.subscribe((now, before) => {
-        const panes = foldedPanes(settings.getState(), isNarrow)
-        if (now.asked !== before.asked && panes.includes(now.sheet)) fold(withOpen(panes, now.sheet, isNarrow))
-      }),
-    [ui, settings, isNarrow],
+      document.querySelector<HTMLElement>(`[${PANE}="${hasCode ? 'code' : 'panels'}"]`)?.focus()
+  }, [hasCode, enlarged])
+  const lab = (
+    <Lab
+      map={!hasCode ? 'map-watching' : isMonitor ? 'map-above' : 'map-beside'}
+      width={width}
+      withNotices={!hasCode}
+    />
   )
-
-  /** Making a pane very narrow folds it. */
-  const onMoved = (layout: Record<string, number>) => {
-    const now = PANE_IDS.filter((id) => (layout[id]! / 100) * window.innerWidth < RAIL + 1)
-    if (now.length === folded.length)
-      settings.getState().setLayout('lesson', remembered(settings.getState().layout['lesson'], layout, folded))
-    else fold(now)
-  }
-  const pane = (id: PaneId, min: number) => ({ id, minSize: min, collapsible: true, collapsedSize: RAIL })
-  const foldable = (id: PaneId) => ({
-    isFolded: folded.includes(id),
-    onOpen: () => fold(withOpen(folded, id, isNarrow)),
-  })
   return (
-    <Group
-      id="lesson"
-      groupRef={group}
-      orientation="horizontal"
-      defaultLayout={sizes()}
-      onLayoutChanged={(layout, meta) => {
-        if (meta.isUserInteraction) onMoved(layout)
-      }}
-      className={styles.group}
-    >
-      <Panel {...pane('prose', 200)}>
-        <FoldablePane title="Lesson text" {...foldable('prose')}>
-          <ProsePane />
-        </FoldablePane>
-      </Panel>
-      <Handle label="Width of the lesson text" isFixed={folded.includes('prose')} />
-      <Panel {...pane('code', 240)}>
-        <FoldablePane title="Code" {...foldable('code')}>
-          <EditorPane />
-        </FoldablePane>
-      </Panel>
-      <Handle label="Width of the code" isFixed={folded.includes('panels')} />
-      <Panel {...pane('panels', 240)}>
-        <FoldablePane title="Lab" {...foldable('panels')}>
-          <Lab />
-        </FoldablePane>
-      </Panel>
-    </Group>
+    <Split
+      orientation={isMonitor ? 'horizontal' : 'vertical'}
+      label={isMonitor ? 'Width of the code' : 'Height of the code'}
+      share={chosen ?? 55}
+      onMove={move}
+      sides={[
+        side('code', <EditorPane withNotices={hasCode} />, !hasCode, () => chooseLayout('watch', app, stores)),
+        side('lab', lab, enlarged === 'code', () => stores.ui.getState().enlarge('code')),
+      ]}
+    />
   )
 }
 
-/** Shows the map above the other panels. */
-function Lab() {
-  const { settings } = useAppStores()
+interface LabProps {
+  /** Says where the map is. */
+  map: Extract<Boundary, `map-${string}`>
+  width: number
+  withNotices: boolean
+}
+
+/** The map and the panels. */
+function Lab({ map, width, withNotices }: LabProps) {
+  const { ui } = useLessonStores()
+  const enlarged = useUi((state) => state.enlarged)
+  const height = useWindowSize('innerHeight') - BARS
+  const isBeside = map === 'map-beside'
+  const size = useRun(({ lab }) => mapRoom(lab)[isBeside ? 'width' : 'height'])
+  // In a tall window, the map grows along with the panels.
+  const room = isBeside ? width : Math.min(height, 640)
+  const isMapFolded = enlarged === 'panel' || (isBeside && width < ROOM_FOR_BOTH)
+  const { chosen, move } = useBoundary(map)
+  const drawing = (
+    <div className={styles.map}>
+      <ServiceMap />
+      <EnlargeButton part="map" className={styles.enlarge} />
+    </div>
+  )
   return (
-    <div className={styles.panels} tabIndex={-1} {...{ [PANE]: 'panels' }}>
-      <Group
-        id="panels"
-        orientation="vertical"
-        defaultLayout={settings.getState().layout['panels'] ?? { map: 42, deck: 58 }}
-        onLayoutChanged={(layout, meta) => {
-          if (meta.isUserInteraction) settings.getState().setLayout('panels', layout)
-        }}
-        className={styles.group}
-      >
-        <Panel id="map" minSize="140px">
-          <ServiceMap />
-        </Panel>
-        <Handle label="Height of the map" />
-        <Panel id="deck" minSize="160px">
-          <PanelDeck />
-        </Panel>
-      </Group>
+    <div className={styles.lab} tabIndex={-1} {...{ [PANE]: 'panels' }}>
+      {withNotices && <Notices />}
+      <Split
+        orientation={isBeside ? 'horizontal' : 'vertical'}
+        label={isBeside ? 'Width of the map' : 'Height of the map'}
+        share={chosen ?? Math.min(45, (100 * size) / room)}
+        onMove={move}
+        sides={[
+          side('map', drawing, isMapFolded, () => ui.getState().enlarge('panel')),
+          side('deck', <PanelDeck />, enlarged === 'map', () => ui.getState().enlarge('map')),
+        ]}
+      />
     </div>
   )
 }
 
-/** The line between two panes. It is fixed if one of them is folded. */
-const Handle = ({ label, isFixed = false }: { label: string; isFixed?: boolean }) => (
-  <Separator className={styles.handle} aria-label={label} disabled={isFixed} />
-)
+const side = (id: string, content: ReactNode, isFolded: boolean, onFold: () => void): Side => ({
+  id,
+  content: <FoldablePane isFolded={isFolded}>{content}</FoldablePane>,
+  minSize: 100,
+  isFolded,
+  onFold,
+})
+
+/** Where the learner has put a boundary, if anywhere, and the way to store a new place. */
+function useBoundary(boundary: Boundary): { chosen: number | undefined; move(share: number): void } {
+  const { settings } = useAppStores()
+  return {
+    chosen: useSettings((state) => chosenShare(state, boundary)),
+    move(share) {
+      const { layout, setLayout } = settings.getState()
+      setLayout(BOUNDARIES, { ...layout[BOUNDARIES], [boundary]: share })
+    },
+  }
+}

@@ -1,63 +1,44 @@
 import type { Settings } from '../../stores/index.ts'
 
-/**
- * The panes' shares of the page's width, in percent, until the learner changes them. At 1440 px, the code has 80
- * columns.
- */
-const PANES = { prose: 25.6, code: 48, panels: 26.4 }
-export type PaneId = keyof typeof PANES
-export const PANE_IDS = Object.keys(PANES) as readonly PaneId[]
-
 /** Up to this width, the panes are sheets that cover each other instead of columns. */
 export const PHONE = '(max-width: 720px)'
-/** Up to this width, the page has room for only two panes side by side. */
-export const NARROW = '(max-width: 1199px)'
-/** The width of a folded pane, px. */
+/** From this width, there is room for the text, the code and the lab side by side. */
+export const MONITOR = '(min-width: 1800px)'
+/** The width of the folded text, px. */
 export const RAIL = 36
 
-type Layout = Pick<Settings, 'layout' | 'folded'>
+export const ENLARGE_KEYS = { code: 'Alt+Shift+L', map: 'Alt+Shift+M', panel: 'Alt+Shift+P' } as const
 
-const NONE: readonly PaneId[] = []
-const FIRST_FOLDED: readonly PaneId[] = ['panels']
+/**
+ * The boundaries that the learner can move. `text` is between the text and everything else. The code is above the lab
+ * (`code-above`) or beside it. The map is beside the panels, above them in a column, or above them while watching.
+ */
+export type Boundary = 'text' | 'code-above' | 'code-beside' | 'map-beside' | 'map-above' | 'map-watching'
 
-/** Returns the folded panes. They are stored separately for wide and narrow pages. */
-export function foldedPanes({ folded }: Pick<Settings, 'folded'>, isNarrow: boolean): readonly PaneId[] {
-  return (folded[isNarrow ? 'narrow' : 'wide'] as readonly PaneId[] | undefined) ?? (isNarrow ? FIRST_FOLDED : NONE)
+type Sizes = Pick<Settings, 'layout'>
+
+/** The group in the settings that holds the boundaries. */
+export const BOUNDARIES = 'boundaries'
+
+/** Returns the share of the pane before a boundary, in per cent, if the learner has moved that boundary. */
+export const chosenShare = (settings: Sizes, boundary: Boundary): number | undefined =>
+  settings.layout[BOUNDARIES]?.[boundary] ?? fromThreeColumns(settings)[boundary]
+
+/** Settings from earlier versions have the sizes of three columns, and of the map in the third. */
+function fromThreeColumns({ layout }: Sizes): Partial<Record<Boundary, number | undefined>> {
+  const { prose, code, panels } = layout['lesson'] ?? {}
+  return {
+    text: prose,
+    'code-beside': code && panels ? (100 * code) / (code + panels) : undefined,
+    'map-above': layout['panels']?.['map'],
+  }
 }
 
-/** Unfolds a pane. If there is only room for two, the lesson's text stays, and the other one is folded. */
-export function withOpen(folded: readonly PaneId[], pane: PaneId, isNarrow: boolean): readonly PaneId[] {
-  const left = folded.filter((other) => other !== pane)
-  return isNarrow && left.length === 0 ? [pane === 'panels' ? 'code' : 'panels'] : left
-}
+export const isTextFolded = ({ folded }: Pick<Settings, 'folded'>): boolean =>
+  folded['wide']?.includes('prose') ?? false
 
-/** Folds or unfolds a pane. At least one always stays open. */
-export function withToggled(folded: readonly PaneId[], pane: PaneId, isNarrow: boolean): readonly PaneId[] {
-  if (folded.includes(pane)) return withOpen(folded, pane, isNarrow)
-  return folded.length === PANE_IDS.length - 1 ? folded : [...folded, pane]
-}
-
-/** Returns the panes' sizes in percent of the page's width. */
-export function sharesOf({ layout, folded }: Layout, width: number, isNarrow: boolean): Record<PaneId, number> {
-  const sizes = { ...PANES, ...layout['lesson'] }
-  const hidden = foldedPanes({ folded }, isNarrow)
-  const rail = (RAIL / width) * 100
-  const whole = PANE_IDS.reduce((sum, id) => sum + (hidden.includes(id) ? 0 : sizes[id]), 0)
-  const room = 100 - rail * hidden.length
-  return Object.fromEntries(
-    PANE_IDS.map((id) => [id, hidden.includes(id) ? rail : (sizes[id] / whole) * room]),
-  ) as Record<PaneId, number>
-}
-
-/** Returns the sizes to store after the learner has resized a pane. Folded panes keep theirs. */
-export function remembered(
-  saved: Record<string, number> | undefined,
-  shown: Record<string, number>,
-  folded: readonly PaneId[],
-): Record<PaneId, number> {
-  const before = { ...PANES, ...saved }
-  const open = PANE_IDS.filter((id) => !folded.includes(id))
-  const sum = (sizes: Record<string, number>) => open.reduce((total, id) => total + sizes[id]!, 0)
-  const scale = sum(before) / sum(shown)
-  return { ...before, ...Object.fromEntries(open.map((id) => [id, shown[id]! * scale])) }
+/** Returns the text's share of a page that is `width` px wide, in per cent. */
+export function textShare(settings: Pick<Settings, 'layout' | 'folded'>, width: number): number {
+  if (isTextFolded(settings)) return (100 * RAIL) / width
+  return chosenShare(settings, 'text') ?? (100 * Math.min(Math.max(width * 0.3125, 300), 500)) / width
 }

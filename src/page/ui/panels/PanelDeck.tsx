@@ -16,6 +16,8 @@ import { keepTyping } from '../commands/early-input.ts'
 import { Mark, passesByTabs, Tabs, type Meaning, type TabItem } from '../design/index.ts'
 import { sentRequests } from './http/history.ts'
 import { whenIdle } from '../idle.ts'
+import { EnlargeButton } from '../lesson/EnlargeButton.tsx'
+import { useIsIntroduced } from '../lesson/introduced.ts'
 import { useIsTouch } from '../use-media-query.ts'
 import { HttpPanel } from './http/HttpPanel.tsx'
 import { InTurn } from './shared-state/InTurn.tsx'
@@ -63,24 +65,6 @@ const PANEL_CONTENT: Record<PanelId, Pick<TabItem<PanelId>, 'content' | 'extra'>
   experiment: { content: <LATER.experiment.Panel /> },
 }
 
-/** Tabs that move behind "More" if not all fit, in this order. */
-const RARE: readonly PanelId[] = [
-  'experiment',
-  'preview',
-  'terminal',
-  'events',
-  'faults',
-  'bus',
-  'database',
-  'logs',
-  'metrics',
-  'traces',
-  'cost',
-  'models',
-  'checks',
-  'requests',
-]
-
 /** The panels of a lesson behind one row of tabs. */
 export function PanelDeck() {
   const { ui, experiments, lesson } = useLessonStores()
@@ -93,6 +77,7 @@ export function PanelDeck() {
     experiment: experiments !== undefined,
     checks: lesson.sitting === undefined,
   }
+  const hasAllTabs = useIsIntroduced('all-tabs')
   const isTouch = useIsTouch()
   const [isIdle, setIdle] = useState(false)
   const shown = PANELS.filter((id) => has[id] !== false)
@@ -110,7 +95,16 @@ export function PanelDeck() {
   )
   const items = shown.map((id): TabItem<PanelId> => {
     const { content, extra } = PANEL_CONTENT[id]
-    return { id, title: PANEL_TITLES[id], extra, content: <Guarded title={PANEL_TITLES[id]}>{content}</Guarded> }
+    // A page in the preview would go on running unseen.
+    const keepsState = id !== 'preview'
+    return {
+      id,
+      title: PANEL_TITLES[id],
+      extra,
+      keepsState,
+      startsMenu: id === 'faults' && !hasAllTabs,
+      content: <Guarded title={PANEL_TITLES[id]}>{content}</Guarded>,
+    }
   })
   const select = (id: PanelId) => {
     if (id === 'terminal' && panel !== id && !isTouch && !passesByTabs()) keepTyping('terminal')
@@ -122,7 +116,8 @@ export function PanelDeck() {
         label="Panels"
         items={items}
         selected={items.some(({ id }) => id === panel) ? panel : 'requests'}
-        rare={RARE}
+        hasMenu
+        tools={<EnlargeButton part="panel" />}
         onSelect={select}
       />
       {isIdle && (

@@ -2,6 +2,7 @@ import { Server } from 'lucide-react'
 import { useLessonStores, useRun } from '../../stores/index.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { Button, Tooltip } from '../design/index.ts'
+import { useIsIntroduced } from '../lesson/introduced.ts'
 import { placeText, usePlace } from './use-place.ts'
 import styles from './PlaceButton.module.css'
 
@@ -11,8 +12,9 @@ export function PlaceButton() {
   const { shared } = useLessonStores()
   const place = usePlace()
   const isAvailable = useRun((run) => run.fallback === null)
+  const isIntroduced = useIsIntroduced('places')
   // Shared runs are always replayed in the page.
-  if (shared !== null) return null
+  if (shared !== null || (place === 'local' && !isIntroduced)) return null
   return (
     <Tooltip text="Where labs run" keys="Alt+Shift+W">
       <Button size="sm" variant="quiet" icon={<Server />} className={styles.place!} onPress={() => command('places')}>

@@ -3,6 +3,7 @@ import type { CheckResult } from '../../../../contract/grade.ts'
 import { logKey, useChecks, useLessonStores } from '../../../stores/index.ts'
 import { clockText, countText, pointOfNoReturnText } from '../../../../views/reducers/index.ts'
 import { Button, InlineCode } from '../../design/index.ts'
+import { useIsIntroduced } from '../../lesson/introduced.ts'
 import styles from './PointOfNoReturn.module.css'
 
 /** The button that starts the search. It disappears once the search has begun. */
@@ -12,7 +13,8 @@ export function FindPointOfNoReturn({ result }: { result: CheckResult }) {
   const isPossible = useChecks(
     (state) => state.status === 'done' && state.logs.has(key) && !state.pointsOfNoReturn.has(key),
   )
-  if (!isPossible || result.outcome !== 'failed') return null
+  const isIntroduced = useIsIntroduced('point-of-no-return')
+  if (!isPossible || !isIntroduced || result.outcome !== 'failed') return null
   return (
     <Button
       size="sm"

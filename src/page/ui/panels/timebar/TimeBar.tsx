@@ -3,6 +3,7 @@ import { memo } from 'react'
 import { canShare, endOf, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
 import { useCommand } from '../../commands/LessonCommands.tsx'
 import { IconButton } from '../../design/index.ts'
+import { useIsIntroduced } from '../../lesson/introduced.ts'
 import { useMoment } from '../shared-state/moment.ts'
 import { Clock } from './Clock.tsx'
 import { wholeRun, zoom } from './scale.ts'
@@ -14,6 +15,7 @@ import styles from './TimeBar.module.css'
 /** Virtual time: its speed, the present moment, the events so far, and the way back to any of them. */
 export function TimeBar() {
   const moment = useMoment()
+  const hasSeed = useIsIntroduced('seed')
   return (
     <section className={styles.bar} aria-label="Virtual time">
       <Transport live={moment.live} isOfCheck={moment.source.kind === 'check'} />
@@ -21,7 +23,7 @@ export function TimeBar() {
       <Strip />
       <ZoomButtons none={moment.events.length === 0} />
       <ShareButton />
-      <SeedField source={moment.source} />
+      {hasSeed && <SeedField source={moment.source} />}
     </section>
   )
 }
