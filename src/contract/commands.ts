@@ -55,11 +55,17 @@ export const worldCommandSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('replay'), process: z.string(), from: busReplaySchema }),
   /**
    * Sends a query to a database, in the learner's own session there (queries.ts). The sender chooses `id`; the answer
-   * carries it.
+   * carries it. Without `database`, it goes to the one that the server's variables name.
    */
-  z.object({ type: z.literal('query'), process: z.string(), id: z.string(), sql: z.string() }),
+  z.object({
+    type: z.literal('query'),
+    process: z.string(),
+    id: z.string(),
+    sql: z.string(),
+    database: z.optional(z.string()),
+  }),
   /** Gives up the query for whose answer that session waits. */
-  z.object({ type: z.literal('cancel'), process: z.string() }),
+  z.object({ type: z.literal('cancel'), process: z.string(), database: z.optional(z.string()) }),
   /**
    * Delays packets that are in flight to one end of a connection (0: the caller) by `ns`. Explore's schedules use it.
    */

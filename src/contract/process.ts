@@ -8,6 +8,7 @@ import type { FunctionFact, FunctionSettings } from './functions.ts'
 import type { Packages } from './lab.ts'
 import type { GatewayApi } from './gateway.ts'
 import type { Inference, InferenceTime } from './inference.ts'
+import type { DatabaseContents, TableChoice } from './inspection.ts'
 import type { ModelFact } from './models.ts'
 import type { FunctionSchedule } from './schedule.ts'
 import type { ServerSystem } from './servers.ts'
@@ -266,6 +267,8 @@ export interface Process {
   disk?(orderly: boolean): unknown
   /** Returns the process's files, for the next process in the same container. */
   leave?(): unknown
+  /** For a database that is ready: reads its tables, and leaves the process exactly as it was (J43). */
+  inspect?(table: TableChoice): Promise<DatabaseContents>
   /** SIGKILL. No code of the process runs again, and its resources return to the pool. */
   kill(): void
 }

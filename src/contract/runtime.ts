@@ -10,6 +10,7 @@ import {
   type PlannedCheck,
   type Verdict,
 } from './grade.ts'
+import { inspectionSchema, tableChoiceSchema, type Inspection, type TableChoice } from './inspection.ts'
 import { runRequestSchema, type RunRequest } from './run.ts'
 import { refusalSchema, type KeepPart, type Refusal, type SavedRun, type StoredRun } from './saved-run.ts'
 import { socketNewsSchema, type SocketNews } from './sockets.ts'
@@ -100,6 +101,11 @@ export interface Run {
    * cannot do this.
    */
   save?(keep: KeepPart, afresh: boolean): Promise<SavedRun>
+  /**
+   * Reads the tables of a database as they are now. The run itself does not change (SPEC J43). Missing if the runtime
+   * cannot do this.
+   */
+  inspect?(process: string, table: TableChoice): Promise<Inspection>
   /** Ends the run and closes the log with run.end. Resolves with the run's summary. */
   stop(): Promise<RunSummary>
 }
@@ -238,6 +244,14 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('stopAt'), runId: z.string(), stop: z.nullable(stopSchema) }),
   z.object({ type: z.literal('unattended'), runId: z.string(), isUnattended: z.boolean() }),
   z.object({ type: z.literal('goto'), runId: z.string(), place: placeSchema }),
+  /** Only for an engine that has announced `inspects`. The answer, `inspected`, has the same `id`. */
+  z.object({
+    type: z.literal('inspect'),
+    runId: z.string(),
+    id: z.int(),
+    process: z.string(),
+    table: tableChoiceSchema,
+  }),
   z.object({ type: z.literal('stop'), runId: z.string() }),
   z.object({
     type: z.literal('check'),
@@ -293,7 +307,8 @@ export const engineMessageSchema = z.discriminatedUnion('type', [
     total: z.number(),
   }),
   z.object({ type: z.literal('starting'), runId: z.string(), starting: startingSchema }),
-  z.object({ type: z.literal('started'), runId: z.string() }),
+  z.object({ type: z.literal('started'), runId: z.string(), inspects: z.optional(z.boolean()) }),
+  z.object({ type: z.literal('inspected'), runId: z.string(), id: z.int(), inspection: inspectionSchema }),
   z.object({ type: z.literal('events'), runId: z.string(), events: z.array(labEventSchema) }),
   z.object({ type: z.literal('clock'), runId: z.string(), clock: clockStateSchema }),
   z.object({ type: z.literal('returned'), runId: z.string(), events: z.int() }),

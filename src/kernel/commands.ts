@@ -53,10 +53,10 @@ export function applyCommand(k: Kernel, command: WorldCommand): void {
       for (const p of brokers(k, command.process)) give(k, p, { kind: 'replay', from: command.from })
       return
     case 'query':
-      for (const p of databases(k, command.process)) startQuery(k, p, command.id, command.sql)
+      for (const p of databases(k, command.process)) startQuery(k, p, command.id, command.sql, command.database)
       return
     case 'cancel':
-      for (const p of databases(k, command.process)) cancelQuery(k, p)
+      for (const p of databases(k, command.process)) cancelQuery(k, p, command.database)
       return
     case 'socket':
       onSocketAct(k, command.socket, command.act)

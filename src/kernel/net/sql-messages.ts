@@ -85,6 +85,7 @@ export interface SqlSession {
   /** The server, and the connection to it. */
   p: number
   conn: number
+  database: string
   received: Received
   key: BackendKey | null
   /**

@@ -21,28 +21,33 @@ import { CONNECT_ERRORS } from './socket-news.ts'
 /**
  * The learner's session at a database of the lab (SPEC J40). It is a client of its own, inside the server's container
  * as `docker compose exec db psql` is: no link or fault is between them, the server asks for no password, and a
- * transaction stays open between queries. So it waits for locks, and others wait for its.
+ * transaction stays open between queries. So it waits for locks, and others wait for its. Each database of a
+ * server has a session of its own.
  */
-export function startQuery(k: Kernel, p: number, query: string, sql: string): void {
+export function startQuery(k: Kernel, p: number, query: string, sql: string, chosen?: string): void {
   const process = processAt(k, p)
   const [port] = process.ports
   if (process.phase !== 'running' || port === undefined) {
     answerWith(k, p, query, `${process.name} is not running`)
     return
   }
-  const session = k.state.sqlSessions.find((one) => one.p === p && one.cancels === null) ?? open(k, p, port, null)
+  // A zero byte would end the name in the startup packet, and begin another setting.
+  const database = chosen?.replaceAll('\0', '') ?? defaultsOf(k, p).database
+  const session =
+    k.state.sqlSessions.find((one) => one.p === p && one.database === database && one.cancels === null) ??
+    open(k, p, port, database, null)
   session.asked.push({ query, sql })
   if (session.ready && session.answer === null) next(k, session)
 }
 
 /** Asks the server to give up what the session waits for, as Ctrl-C does in psql. */
-export function cancelQuery(k: Kernel, p: number): void {
-  const session = k.state.sqlSessions.find((one) => one.p === p && one.answer !== null)
+export function cancelQuery(k: Kernel, p: number, database = defaultsOf(k, p).database): void {
+  const session = k.state.sqlSessions.find((one) => one.p === p && one.database === database && one.answer !== null)
   const [port] = processAt(k, p).ports
-  if (session && session.key && port !== undefined) open(k, p, port, session.key)
+  if (session && session.key && port !== undefined) open(k, p, port, database, session.key)
 }
 
-function open(k: Kernel, p: number, port: number, cancels: BackendKey | null): SqlSession {
+function open(k: Kernel, p: number, port: number, database: string, cancels: BackendKey | null): SqlSession {
   const { name, service, ip } = processAt(k, p)
   const id = k.state.nextSqlSession++
   const end: End = {
@@ -61,6 +66,7 @@ function open(k: Kernel, p: number, port: number, cancels: BackendKey | null): S
     id,
     p,
     conn: conn.id,
+    database,
     received: nothingReceived(),
     key: null,
     asked: [],
@@ -77,7 +83,7 @@ export function onSqlInput(k: Kernel, id: number, input: ProcessInput): void {
   if (!session) return
   switch (input.kind) {
     case 'connected':
-      say(k, session, session.cancels ? cancelRequest(session.cancels) : startup(settingsOf(k, session.p)))
+      say(k, session, session.cancels ? cancelRequest(session.cancels) : startup(settingsOf(k, session)))
       break
     case 'data':
       for (const message of messages(session.received, input.bytes)) {
@@ -96,13 +102,19 @@ export function onSqlInput(k: Kernel, id: number, input: ProcessInput): void {
   }
 }
 
+const settingsOf = (k: Kernel, { p, database }: SqlSession): Record<string, string> => ({
+  user: defaultsOf(k, p).user,
+  database,
+  application_name: 'Database panel',
+})
+
 /** As in the image, the first user and database are those of its variables. */
-function settingsOf(k: Kernel, p: number): Record<string, string> {
+function defaultsOf(k: Kernel, p: number): { user: string; database: string } {
   const { POSTGRES_USER: user = 'postgres', POSTGRES_DB: database = user } = serviceOf(
     k.request.lab,
     processAt(k, p).service,
   ).environment
-  return { user, database, application_name: 'Database panel' }
+  return { user, database }
 }
 
 function ready(k: Kernel, session: SqlSession): void {

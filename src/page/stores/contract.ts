@@ -4,6 +4,7 @@ export { applyEdits, editsOf, isSame, textOf, textsOf } from '../../contract/fil
 export type { FileContent, FileEdits, Files } from '../../contract/files.ts'
 export type { RunRequest } from '../../contract/run.ts'
 export type { HttpRequest, Pace, TimedCommand, WorldCommand } from '../../contract/commands.ts'
+export type { Inspection, TableChoice } from '../../contract/inspection.ts'
 export type { EventOf, LabEvent } from '../../contract/events.ts'
 
 export { gradedFiles, gradedLab } from '../../contract/learner-files.ts'

@@ -3,6 +3,7 @@ import type {
   BootProgress,
   ClockState,
   HttpRequest,
+  Inspection,
   Lab,
   LabEvent,
   Pace,
@@ -10,6 +11,7 @@ import type {
   RunSummary,
   SourceProblem,
   Stop,
+  TableChoice,
   WorldCommand,
 } from './contract.ts'
 import type { Dial } from './browse/sockets.ts'
@@ -96,7 +98,9 @@ export interface RunState {
    */
   request(request: Omit<HttpRequest, 'id'>, times?: number): string
   /** Sends a query to a database, in the learner's own session. Returns false if nothing runs. */
-  query(process: string, sql: string): boolean
+  query(process: string, sql: string, database?: string): boolean
+  /** Reads the tables of a database as they are now, whichever moment is in view. The run does not change. */
+  inspect(process: string, table: TableChoice): Promise<Inspection>
   /** Connects to a service of the lab as a program on the learner's machine would. Returns null if nothing runs. */
   dial: Dial
   setPace(pace: Pace): void

@@ -304,7 +304,10 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
         return id
       },
 
-      query: (process, sql) => get().send({ type: 'query', process, id: ports.newId(), sql }),
+      query: (process, sql, database) =>
+        get().send({ type: 'query', process, id: ports.newId(), sql, ...(database === undefined ? {} : { database }) }),
+
+      inspect: async (process, table) => (await run?.inspect?.(process, table)) ?? { error: 'The lab is not running.' },
 
       dial: sockets.dial,
 

@@ -21,6 +21,7 @@ import type { StoredRun } from '../../contract/saved-run.ts'
 import type { Stop } from '../../contract/breakpoint.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import type { Channel, OpenChannel } from './channel.ts'
+import { Inspections } from './inspections.ts'
 import { Saving, type SavingOptions } from './saving.ts'
 import { SharedCheck, type Judge } from './shared-check.ts'
 import { Watchdog } from './watchdog.ts'
@@ -218,6 +219,7 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
     if (stored !== undefined && !fits) listener.resumed?.('build')
     const from = fits ? stored.saved.parts.map((id, i): [number, Blob] => [id, stored.parts[i]!]) : undefined
     const saving = options.saving && new Saving(runId, (message) => at.channel.post(message), options.saving)
+    const inspections = new Inspections(runId, (message) => at.channel.post(message))
     let summarized: (summary: RunSummary) => void
     const summary = new Promise<RunSummary>((resolve) => {
       summarized = resolve
@@ -225,6 +227,7 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
     const finish = (last: RunSummary) => {
       end(at, runId)
       saving?.end()
+      inspections.end()
       listener.ended(last)
       summarized(last)
     }
@@ -240,8 +243,11 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
         else if (message.type === 'returned') listener.returned?.(message.events)
         else if (message.type === 'resumed') listener.resumed?.(message.refusal)
         else if (message.type === 'starting') listener.starting?.(message.starting)
-        else if (message.type === 'started' && !request.forwardOnly) prepareSpare()
-        else if (message.type === 'ended') finish(message.summary)
+        else if (message.type === 'inspected') inspections.answer(message)
+        else if (message.type === 'started') {
+          inspections.begin(message.inspects)
+          if (!request.forwardOnly) prepareSpare()
+        } else if (message.type === 'ended') finish(message.summary)
         else if (message.type === 'failed') finish(failedSummary(runId, 'failed', message.message, began))
         else saving?.message(message)
       },
@@ -259,6 +265,7 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
       send: (command: WorldCommand) => at.channel.post({ type: 'command', runId, command }),
       pace: (pace: Pace) => at.channel.post({ type: 'pace', runId, pace }),
       step: (toEvent) => at.channel.post({ type: 'step', runId, ...(toEvent ? { toEvent } : {}) }),
+      inspect: inspections.inspect,
       ...(returns
         ? {
             goTo: (place: Place) => at.channel.post({ type: 'goto', runId, place }),

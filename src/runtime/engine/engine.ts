@@ -131,6 +131,9 @@ export class Engine {
       case 'goto':
         this.#live(message.runId)?.goTo(message.place)
         break
+      case 'inspect':
+        this.#live(message.runId)?.inspect(message.id, message.process, message.table)
+        break
       case 'save':
         this.#live(message.runId)?.save(message.afresh)
         break

@@ -1,10 +1,12 @@
 import type { Pace, WorldCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
+import type { TableChoice } from '../../contract/inspection.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import { isWire, meets, type Stop } from '../../contract/breakpoint.ts'
 import type { ClockState, Place, RunSummary } from '../../contract/runtime.ts'
 import type { World } from '../../kernel/index.ts'
 import type { EngineHost } from './host.ts'
+import { inspect } from './inspect.ts'
 import { resume, type Parts } from './saved/resume.ts'
 import { Saver } from './saved/saver.ts'
 import { TimeTravel } from './time-travel.ts'
@@ -56,7 +58,7 @@ export class LiveRun {
   #anchor: { virtual: number; wall: number }
   /** The wall time (ms) of virtual time 0, if the lab keeps to the date. */
   #zero: number | null = null
-  /** Actions that wait for the end of a step: commands, and returns to another moment. */
+  /** Actions that wait for the end of a step: commands, inspections, and returns to another moment. */
   #acts: (() => void | Promise<void>)[] = []
   readonly #timeTravel: TimeTravel | null
   /** The listener has received all events before this one. */
@@ -133,6 +135,13 @@ export class LiveRun {
     this.#act(() => this.#goTo(place))
   }
 
+  inspect(id: number, process: string, table: TableChoice): void {
+    this.#act(async () => {
+      const inspection = await inspect(this.#world, process, table)
+      this.#host.post({ type: 'inspected', runId: this.id, id, inspection })
+    })
+  }
+
   #act(act: () => void | Promise<void>): void {
     this.#acts.push(act)
     this.#wake()
@@ -186,7 +195,7 @@ export class LiveRun {
     this.#timeTravel?.begin()
     if (from === undefined || !(await this.#resume(from))) await world.boot()
     this.#anchorHere()
-    this.#host.post({ type: 'started', runId: this.id })
+    this.#host.post({ type: 'started', runId: this.id, inspects: true })
     while (!world.ended) {
       const begun = this.#realNow()
       await this.#slice()

@@ -1,6 +1,7 @@
 import { fromHostSchema, type FromHost, type ToHost } from '../../contract/remote-messages.ts'
 import type { JoinedRun, RunListener, RunSummary } from '../../contract/runtime.ts'
 import type { RunRequest } from '../../contract/run.ts'
+import { Inspections } from '../client/inspections.ts'
 import type { Line, OpenLine } from './line.ts'
 import { readText, toWire } from './wire.ts'
 
@@ -23,14 +24,19 @@ export async function attachOver(openLine: OpenLine, listener: RunListener): Pro
   const summary = new Promise<RunSummary>((resolve) => {
     over = resolve
   })
+  const inspections = new Inspections(runId, (message) => post(message))
   const finish = (last: RunSummary): void => {
     line?.close()
+    inspections.end()
     listener.ended(last)
     over(last)
   }
   const take = (message: FromHost): void => {
     if (message.runId !== runId) return
-    if (message.type === 'attached') answered(message.request)
+    if (message.type === 'attached') {
+      inspections.begin(message.inspects)
+      answered(message.request)
+    } else if (message.type === 'inspected') inspections.answer(message)
     else if (message.type === 'events') listener.events(message.events)
     else if (message.type === 'clock') listener.clock(message.clock)
     else if (message.type === 'socket') listener.socket?.(message.socket, message.news)
@@ -71,6 +77,7 @@ export async function attachOver(openLine: OpenLine, listener: RunListener): Pro
       send: (command) => post({ type: 'command', runId, command }),
       pace: (pace) => post({ type: 'pace', runId, pace }),
       step: () => post({ type: 'step', runId }),
+      inspect: inspections.inspect,
       stop: () => {
         post({ type: 'stop', runId })
         return summary
@@ -78,6 +85,7 @@ export async function attachOver(openLine: OpenLine, listener: RunListener): Pro
     },
     leave: () => {
       joined = false
+      inspections.end()
       line.close()
     },
   }

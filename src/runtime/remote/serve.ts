@@ -95,7 +95,7 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
     const starting = runtime.start(request, listenerOf(runId), hasWorld ? worldOf(runId) : undefined)
     runs.set(runId, starting)
     starting.then(
-      () => say({ type: 'started', runId }),
+      () => say({ type: 'started', runId, inspects: true }),
       (error: unknown) => {
         runs.delete(runId)
         failed(runId)(error)
@@ -105,7 +105,7 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
 
   function attach(runId: string): void {
     const found = runtime.current()
-    say({ type: 'attached', runId, request: found?.request ?? null })
+    say({ type: 'attached', runId, request: found?.request ?? null, inspects: true })
     if (!found) return
     runs.set(runId, Promise.resolve(found.run))
     leaving.push(found.watch(listenerOf(runId)))
@@ -158,6 +158,11 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
       .then(({ code, detail }) => say({ type: 'exited', runId, code, detail }), failed(runId))
   }
 
+  async function inspect(run: Run, { runId, id, process, table }: Extract<HostMessage, { type: 'inspect' }>) {
+    const inspection = (await run.inspect?.(process, table)) ?? { error: 'This host cannot show tables.' }
+    say({ type: 'inspected', runId, id, inspection })
+  }
+
   /** Translates the numbers of connections, because each page counts its own. */
   function command(runId: string, asked: WorldCommand): WorldCommand {
     if (asked.type !== 'socket') return asked
@@ -188,6 +193,8 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
         return withRun(message.runId, (run) => run.pace(message.pace))
       case 'step':
         return withRun(message.runId, (run) => run.step())
+      case 'inspect':
+        return withRun(message.runId, (run) => void inspect(run, message))
       // A host's run cannot return to earlier moments, because real programs may be connected to it.
       case 'stopAt':
         return failed(message.runId)(new Error('a lab on a host does not stop at events'))

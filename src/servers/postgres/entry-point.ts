@@ -58,7 +58,8 @@ host all all all ${auth}
 `
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`
-const named = (text: string): string => `"${text.replaceAll('"', '""')}"`
+/** Quotes an identifier. */
+export const named = (text: string): string => `"${text.replaceAll('"', '""')}"`
 
 /**
  * The statements that give a new data directory its user and its database. The user replaces "postgres", as with initdb

@@ -2,26 +2,38 @@ import type { Backend } from './backend.ts'
 import { errorIn, firstColumn, queryMessage, startupMessage } from './frames.ts'
 import type { PostgresServer } from './server.ts'
 
+interface SessionOptions {
+  /** Run-time parameters for the startup packet. */
+  settings?: Record<string, string>
+  /** Lets the server work until it has answered. */
+  settle?: () => Promise<void>
+}
+
 /** A session from the server's own machine, as that of psql in its container. */
 export class LocalSession {
-  readonly #server: PostgresServer
+  readonly #settle: () => Promise<void>
   readonly #output: Uint8Array[]
   readonly #backend: Backend
 
-  private constructor(server: PostgresServer, backend: Backend, output: Uint8Array[]) {
-    this.#server = server
+  private constructor(settle: () => Promise<void>, backend: Backend, output: Uint8Array[]) {
+    this.#settle = settle
     this.#backend = backend
     this.#output = output
   }
 
-  static async open(server: PostgresServer, user: string, database: string): Promise<LocalSession> {
+  static async open(
+    server: PostgresServer,
+    user: string,
+    database: string,
+    { settings = {}, settle = () => server.settle() }: SessionOptions = {},
+  ): Promise<LocalSession> {
     const output: Uint8Array[] = []
     const session = new LocalSession(
-      server,
+      settle,
       await server.connect({ host: '127.0.0.1', port: 0 }, (bytes) => output.push(bytes)),
       output,
     )
-    await session.#say(startupMessage({ user, database, application_name: 'psql' }))
+    await session.#say(startupMessage({ user, database, application_name: 'psql', ...settings }))
     return session
   }
 
@@ -32,12 +44,12 @@ export class LocalSession {
 
   async close(): Promise<void> {
     this.#backend.take(null)
-    await this.#server.settle()
+    await this.#settle()
   }
 
   async #say(message: Uint8Array): Promise<string[]> {
     this.#backend.take(message)
-    await this.#server.settle()
+    await this.#settle()
     const output = this.#output.splice(0)
     const error = errorIn(output)
     if (error !== null) throw new Error(error)

@@ -1,5 +1,6 @@
 import { STATEMENT_LENGTH, type DatabaseFact } from '../../contract/database.ts'
 import { bytesOf } from '../../contract/files.ts'
+import type { DatabaseContents, TableChoice } from '../../contract/inspection.ts'
 import type {
   Address,
   Clock,
@@ -21,6 +22,8 @@ import { Disk } from './disk.ts'
 import { checkNew, EntryPointError, hostRules, readSetup, settingsOf, statements, type Setup } from './entry-point.ts'
 import { FILES, PROGRAM } from './image.ts'
 import { compileProgram, type Program } from './program.ts'
+import { readTables } from './read-tables.ts'
+import { ServerCopy } from './server-copy.ts'
 import { loadServer, saveServer, type SavedServer } from './saved-server.ts'
 import { DATA, PostgresServer, ServerFailure, weigh, type ServerImage, type ServerMachine } from './server.ts'
 import { canSuspend } from './suspend.ts'
@@ -352,6 +355,12 @@ class PostgresProcess implements Process {
   #exit(code: number, cause: 'exit' | 'error', detail: string): void {
     this.#print()
     this.#outputs.push({ kind: 'exit', code, cause, detail })
+  }
+
+  /** Even a SELECT changes a server (hint bits, statistics, process ids), so a copy is read. */
+  inspect(table: TableChoice): Promise<DatabaseContents> {
+    const image = this.#server!.sharedImage()
+    return ServerCopy.of(image, this.#now / 1e6, this.#wallTime(), (copy) => readTables(copy, table))
   }
 
   /** While a statement runs or waits, there is none. */

@@ -221,10 +221,22 @@ export class PostgresServer implements Surroundings {
 
   /** The whole state; null while a statement runs or waits, because its stack cannot be copied. `isView`: see ServerMemory.image. */
   image(isView = false): ServerImage | null {
-    if (!this.isIdle) return null
+    return this.isIdle ? this.#imageWith([...this.#backends.values()], isView) : null
+  }
+
+  /**
+   * The shared memory and the files, with no process but the server's own session. This is possible while statements
+   * wait. In a server that is restored from it, the open transactions of the others never end, and keep their locks.
+   * It refers to the live memory, so it is valid only until a process runs.
+   */
+  sharedImage(): ServerImage {
+    return this.#imageWith([this.#first!], true)
+  }
+
+  #imageWith(idle: readonly Backend[], isView: boolean): ServerImage {
     const copied = new Map<Node, Node>(),
       disk = this.disk.image(copied),
-      backends = [...this.#backends.values()].map((backend) => backend.idleState(copied))
+      backends = idle.map((backend) => backend.idleState(copied))
     return {
       program: this.#program,
       postmaster: this.#postmaster!,
