@@ -20,9 +20,9 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => harness.close())
 
-async function open(page: Page, query: string): Promise<void> {
+async function open(page: Page, query: string, view = 'Versions and charts'): Promise<void> {
   await page.goto(`${harness.base}?panel=models&map=models&pace=paused&${query}`)
-  await expect(page.getByRole('region', { name: 'delivery-time' })).toBeVisible()
+  await page.getByRole('region', { name: 'delivery-time' }).getByRole('button', { name: view }).click()
 }
 
 const versions = (page: Page) => page.getByRole('table', { name: 'Versions of delivery-time' })
@@ -47,6 +47,24 @@ for (const theme of ['light', 'dark']) {
     })
   }
 }
+
+test('[U37] the latest predictions come first, below the drift of each input', async ({ page }) => {
+  await page.goto(`${harness.base}?panel=models&map=models&pace=paused`)
+  const latest = page.getByTestId('prediction').first()
+  await expect(latest).toBeInViewport()
+  await expect(page.getByRole('columnheader', { name: 'input distance_km' })).toBeVisible()
+  await expect(
+    page
+      .getByRole('row', { name: /^v1 drift/ })
+      .getByRole('cell')
+      .first(),
+  ).toContainText('much')
+  await expect(latest).toContainText(/02:59\.\d+$|03:00\.\d+$/)
+  const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
+  await page.evaluate(() => window.stores.ui.getState().setCursor(50e9))
+  await expect(latest).toContainText(/00:49\.\d+$|00:50\.000$/)
+})
 
 test('[I12] the versions are those of the moment in view', async ({ page }) => {
   await open(page, '')

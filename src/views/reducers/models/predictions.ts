@@ -10,7 +10,7 @@ export interface Place {
   column: number
 }
 
-const columnsOf = ({ shape }: TensorSample): number => shape.slice(1).reduce((all, size) => all * size, 1)
+export const columnsOf = ({ shape }: TensorSample): number => shape.slice(1).reduce((all, size) => all * size, 1)
 
 /** What a run predicted for one row. */
 export function outputAt(

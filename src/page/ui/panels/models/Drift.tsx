@@ -14,7 +14,7 @@ import { RangeChart } from '../charts/RangeChart.tsx'
 import type { Moment } from '../shared-state/moment.ts'
 import { useColours } from '../parts/colours.ts'
 import styles from './models.module.css'
-import { DRIFT_WORDS } from './model-text.ts'
+import { DRIFT_WORDS, isDrawable } from './model-text.ts'
 
 const LIMIT_COLOURS = { some: '--degraded', much: '--failed' }
 const indexText = (psi: number): string => psi.toFixed(2)
@@ -55,25 +55,27 @@ export function Drift({
     <div className={styles.chart}>
       <h3>{`Drift from the training data of version ${version.label}`}</h3>
       {most.psi === null ? (
-        <p className={styles.note}>{`It shows after ${DRIFT_VALUES.least} predictions.`}</p>
+        <p className={styles.note}>{`Drift is measured once there are ${DRIFT_VALUES.least} predictions.`}</p>
       ) : (
         <>
           <p className={styles.note}>
             <Badge meaning={meaning}>{word}</Badge>
             {` ${most.name} has moved most: ${indexText(most.psi)}. Above ${DRIFT.some} is some drift, above ${DRIFT.much} is much.`}
           </p>
-          <RangeChart
-            label={`Drift of version ${version.label}`}
-            isTable={isTable}
-            times={times}
-            lines={lines}
-            range={range}
-            moment={moment}
-            format={indexText}
-            height={110}
-            least={0.3}
-            limits={limits}
-          />
+          {isDrawable(lines) && (
+            <RangeChart
+              label={`Drift of version ${version.label}`}
+              isTable={isTable}
+              times={times}
+              lines={lines}
+              range={range}
+              moment={moment}
+              format={indexText}
+              height={110}
+              least={0.3}
+              limits={limits}
+            />
+          )}
         </>
       )}
     </div>

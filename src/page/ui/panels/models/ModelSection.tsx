@@ -17,7 +17,7 @@ import { Card } from './Card.tsx'
 import { Drift } from './Drift.tsx'
 import styles from './models.module.css'
 import { Versions } from './Versions.tsx'
-import { numberIn, sentence, unitOf } from './model-text.ts'
+import { isDrawable, numberIn, sentence, unitOf } from './model-text.ts'
 
 const HEIGHT = 110
 /** The last of the colours, which no version has unless there are eight. */
@@ -65,10 +65,12 @@ export function ModelSection({ model, moment }: { model: ModelView; moment: Mome
         ]
       : []),
   ]
+    .map((chart) => ({ ...chart, lines: chart.lines.filter(({ values }) => values.some((value) => value !== null)) }))
+    .filter(({ lines }) => isDrawable(lines))
   return (
-    <section className={styles.model} aria-label={model.name}>
-      <header className={styles.head}>
-        <h2>{model.name}</h2>
+    <div className={styles.model}>
+      <div className={styles.head}>
+        {shown.card?.predicts && <p className={styles.predicts}>{sentence(shown.card.predicts)}</p>}
         {active.length > 0 && (
           <IconButton
             size="sm"
@@ -79,29 +81,27 @@ export function ModelSection({ model, moment }: { model: ModelView; moment: Mome
             <Table2 aria-hidden />
           </IconButton>
         )}
-      </header>
-      {shown.card?.predicts && <p className={styles.predicts}>{sentence(shown.card.predicts)}</p>}
+      </div>
       <Versions model={model} range={range} moment={moment} shown={shown} onChoose={choose} />
       {active.length === 0 && (
         <p className={styles.note}>No predictions yet. Run the lab and send requests to see how good they are.</p>
       )}
-      {active.length > 0 &&
-        charts.map(({ title, lines, format }) => (
-          <div key={title} className={styles.chart}>
-            <h3>{title}</h3>
-            <RangeChart
-              label={`${model.name}: ${title}`}
-              isTable={isTable}
-              times={times}
-              lines={lines}
-              range={range}
-              moment={moment}
-              format={format}
-              height={HEIGHT}
-            />
-          </div>
-        ))}
-      {active.length > 1 && (
+      {charts.map(({ title, lines, format }) => (
+        <div key={title} className={styles.chart}>
+          <h3>{title}</h3>
+          <RangeChart
+            label={`${model.name}: ${title}`}
+            isTable={isTable}
+            times={times}
+            lines={lines}
+            range={range}
+            moment={moment}
+            format={format}
+            height={HEIGHT}
+          />
+        </div>
+      ))}
+      {active.length > 1 && isDrawable(linesOf(shares)) && (
         <div className={styles.chart}>
           <h3>Which version answers</h3>
           <RangeChart
@@ -120,7 +120,7 @@ export function ModelSection({ model, moment }: { model: ModelView; moment: Mome
       )}
       <Drift version={shown} isTable={isTable} times={times} range={range} moment={moment} />
       {shown.card && <Card card={shown.card} />}
-    </section>
+    </div>
   )
 }
 

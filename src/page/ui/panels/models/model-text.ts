@@ -1,4 +1,4 @@
-import { numberText, type DriftBand, type ModelView } from '../../../../views/reducers/index.ts'
+import { numberText, type Cell, type DriftBand, type ModelView } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
 
 /** The unit of what a model predicts: that of the output which its card compares with the truth, or of its only one. */
@@ -15,6 +15,21 @@ export const numberIn =
   (unit: string) =>
   (value: number): string =>
     `${Math.abs(value) >= 1000 ? numberText(Math.round(value)) : Number(value.toPrecision(3))}${unit === '' ? '' : ` ${unit}`}`
+
+/** The values of an input or output, to four significant digits. Whole numbers stay as they are. */
+export const cellText = ({ values, size }: Cell): string =>
+  [...values.map(valueText), ...(values.length < size ? ['\u2026'] : [])].join(', ')
+
+function valueText(value: Cell['values'][number]): string {
+  if (value === null) return 'not finite'
+  if (typeof value === 'string' || Number.isInteger(value)) return String(value)
+  if (Math.abs(value) < 0.001) return value > 0 ? '<0.001' : value.toExponential(0)
+  return String(Number(Math.abs(value) < 1 || Math.abs(value) >= 1000 ? value.toFixed(3) : value.toPrecision(4)))
+}
+
+/** A chart needs a line with at least two values. */
+export const isDrawable = (lines: readonly { values: readonly (number | null)[] }[]): boolean =>
+  lines.some(({ values }) => values.filter((value) => value !== null).length > 1)
 
 export const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
 export const sentence = (text: string): string => `${capital(text).replace(/\.$/, '')}.`
