@@ -55,6 +55,20 @@ test('[U21] a click on a value filters by it, and the filter is still there afte
   await expect(log(page).getByRole('time')).toHaveCount(2)
 })
 
+test('[U37] a panel of 610 by 228 px shows at least six whole entries, and a taller one the histogram', async ({
+  page,
+}) => {
+  await open(page, '&pane=610px')
+  const histogram = page.getByRole('img', { name: /entries over time/ })
+  await expect(histogram).toBeVisible()
+  await page.addStyleTag({ content: '[role=tabpanel] { flex: none !important; height: 228px !important }' })
+  await expect(histogram).toBeHidden()
+  await expect(page.getByTestId('log-entry').last()).toBeInViewport({ ratio: 0.95 })
+  await expect(page.getByTestId('log-entry').nth(-6)).toBeInViewport({ ratio: 0.95 })
+  await page.getByRole('combobox', { name: 'Entries of' }).selectOption('payments')
+  await expect(log(page)).not.toContainText('new order')
+})
+
 test('[U21] by keyboard: an entry, its fields, and the line as it was written', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open(page)

@@ -74,6 +74,7 @@ for (const theme of ['light', 'dark']) {
               .slice(0, 300)}`,
         )
       }
+      await page.getByRole('button', { name: 'Topics' }).click()
       await expect(page.getByRole('row', { name: /orders\/1/ })).toBeVisible()
       expect(await wrong('topics')).toEqual([])
       await page.getByRole('button', { name: /^Messages/ }).click()
@@ -105,6 +106,7 @@ for (const theme of ['light', 'dark']) {
               .slice(0, 300)}`,
         )
       }
+      await page.getByRole('button', { name: 'Streams and subjects' }).click()
       await expect(page.getByRole('row', { name: /ORDERS 13 billing/ })).toBeVisible()
       await expect(page.getByRole('row', { name: /^mail 0 Replay/ })).toBeVisible()
       await expect(
@@ -172,6 +174,7 @@ test('tabs that have no room stand behind More, and the selected one always stan
 
 test('the bus by keyboard: who reads what, a message\u2019s life, the moment of a step', async ({ page }) => {
   await open(page, 'map=bus&panel=bus&pace=paused')
+  await page.getByRole('button', { name: 'Topics' }).press('Enter')
   await expect(page.getByRole('row', { name: /orders\/1 9 billing by billing-2/ })).toBeVisible()
   await expect(
     page.getByText('2 consumers, billing-1 reads orders/0, orders/2; billing-2 reads orders/1.'),
@@ -187,6 +190,13 @@ test('the bus by keyboard: who reads what, a message\u2019s life, the moment of 
   await expect.poll(() => page.evaluate(() => window.stores.ui.getState().cursor)).toBeGreaterThan(6e9)
   await page.getByLabel('Filter the messages').fill('o-17')
   await expect(page.getByRole('option')).toHaveCount(1)
+})
+
+test('[U37] the bus opens with its latest messages, and a partition shows its own', async ({ page }) => {
+  await open(page, 'map=bus&panel=bus&pace=paused')
+  await expect(page.locator('[data-testid=bus-message][aria-posinset="24"]')).toBeInViewport()
+  await page.getByRole('button', { name: /^orders\/1 read by billing-2/ }).click()
+  await expect(page.getByTestId('bus-message').locator('code')).toHaveText(Array(9).fill(/^orders\/1@/))
 })
 
 test('a link is broken and mended by keyboard', async ({ page }) => {

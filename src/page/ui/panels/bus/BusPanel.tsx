@@ -9,6 +9,7 @@ import { useLabStatus, useMoment, useView, type Moment } from '../shared-state/m
 import { Chips, fieldStyles, SelectField } from '../parts/fields.tsx'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { firstMessage } from './channels.ts'
+import { LaneStrip } from './LaneStrip.tsx'
 import { Lanes } from './Lanes.tsx'
 import { MessageDetails } from './MessageDetails.tsx'
 import { Messages } from './Messages.tsx'
@@ -62,15 +63,18 @@ function Bus({
 }) {
   const { run } = useLessonStores()
   const status = useLabStatus(moment)
-  const [tab, setTab] = useState<Tab>('lanes')
+  const [tab, setTab] = useState<Tab>('messages')
   const [text, setText] = useState('')
   const [selected, setSelected] = useState<number | null>(null)
+  const [laneId, setLaneId] = useState('')
+  const lane = broker.lanes.get(laneId)
   const [form, setForm] = useState<Form>(null)
   const dead = broker.list.filter(isDead)
   const message = selected === null ? undefined : broker.messages.get(selected)
   const wanted = text.trim().toLowerCase()
   const list = (tab === 'dead' ? dead : broker.list).filter(
-    (message) => wanted === '' || searched(message).includes(wanted),
+    (message) =>
+      (lane === undefined || message.lanes.includes(lane.id)) && (wanted === '' || searched(message).includes(wanted)),
   )
   const shown = message !== undefined && tab !== 'lanes'
   const panel = useRef<HTMLDivElement>(null)
@@ -86,7 +90,7 @@ function Bus({
   }
   return (
     <div ref={panel} className={styles.panel}>
-      <div className={classes(fieldStyles.toolbar, shown && styles.under)}>
+      <div className={classes(styles.toolbar, shown && styles.under)}>
         {brokers.length > 1 && (
           <SelectField
             label="Broker"
@@ -99,9 +103,9 @@ function Bus({
         <Chips
           label="View"
           choices={[
-            { id: 'lanes', title: SYSTEM[broker.system].lanes },
             { id: 'messages', title: `Messages ${broker.list.length}` },
             { id: 'dead', title: `Dead ${dead.length}` },
+            { id: 'lanes', title: SYSTEM[broker.system].lanes },
           ]}
           pressed={(id) => id === tab}
           onToggle={(id) => setTab(id as Tab)}
@@ -150,22 +154,29 @@ function Bus({
       {tab === 'lanes' ? (
         <Lanes broker={broker} moment={moment} replay={(lane, queue) => setForm({ kind: 'replay', lane, queue })} />
       ) : (
-        <Messages
-          list={list}
-          selected={selected}
-          filtered={wanted !== ''}
-          dead={tab === 'dead'}
-          moment={moment}
-          onSelect={(one) => setSelected(one?.id ?? null)}
-        />
-      )}
-      {shown && (
-        <MessageDetails
-          message={message}
-          until={moment.count}
-          onClose={close}
-          onAgain={() => publish(again(message))}
-        />
+        <>
+          <LaneStrip broker={broker} selected={laneId} onSelect={setLaneId} />
+          <div className={styles.body}>
+            <div className={styles.list}>
+              <Messages
+                list={list}
+                selected={selected}
+                filtered={wanted !== '' || lane !== undefined}
+                dead={tab === 'dead'}
+                moment={moment}
+                onSelect={(one) => setSelected(one?.id ?? null)}
+              />
+            </div>
+            {shown && (
+              <MessageDetails
+                message={message}
+                until={moment.count}
+                onClose={close}
+                onAgain={() => publish(again(message))}
+              />
+            )}
+          </div>
+        </>
       )}
     </div>
   )

@@ -2,6 +2,7 @@ import { Crown } from 'lucide-react'
 import { countText, lagOf, type BrokerView, type Lane } from '../../../../views/reducers/index.ts'
 import { Button } from '../../design/index.ts'
 import type { Moment } from '../shared-state/moment.ts'
+import { lanesOf } from './channels.ts'
 import { groupText } from './groups.ts'
 import { Sparkline } from './Sparkline.tsx'
 import { canReplay, routesOf, SYSTEM } from './broker-terms.ts'
@@ -18,10 +19,7 @@ export function Lanes({
   replay: ((lane: Lane, queue: string) => void) | null
 }) {
   const words = SYSTEM[broker.system]
-  // Channels that a broker uses internally start with two underscores.
-  const lanes = [...broker.lanes.values()]
-    .filter((lane) => !lane.channel.startsWith('__'))
-    .sort((a, b) => a.channel.localeCompare(b.channel) || (a.partition ?? 0) - (b.partition ?? 0))
+  const lanes = lanesOf(broker)
   const routes = routesOf(broker)
   return (
     <div className={styles.lanes}>

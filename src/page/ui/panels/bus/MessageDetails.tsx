@@ -15,7 +15,7 @@ import { placeOf, STATE } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
 
 /**
- * One message: its content, then its history from produce to ack. Everything is rendered as text, whatever a service
+ * One message: its history from produce to ack, then its content. Everything is rendered as text, whatever a service
  * has put into it.
  */
 export function MessageDetails({
@@ -44,14 +44,6 @@ export function MessageDetails({
           <X aria-hidden />
         </IconButton>
       </header>
-      <dl>
-        <dt>body</dt>
-        <dd>{message.body.size === 0 ? 'empty' : `${pretty(message.body.text)}\n(${bytesText(message.body.size)})`}</dd>
-        <dt>headers</dt>
-        <dd>{message.headers.map(([name, value]) => `${name}: ${value}`).join('\n') || 'none'}</dd>
-        <dt>key</dt>
-        <dd>{message.key ?? 'none'}</dd>
-      </dl>
       <details className={styles.history} open={steps.length <= FEW}>
         <summary>
           {historyText(steps)}
@@ -68,6 +60,14 @@ export function MessageDetails({
           ))}
         </ol>
       </details>
+      <dl>
+        <dt>headers</dt>
+        <dd>{message.headers.map(([name, value]) => `${name}: ${value}`).join('\n') || 'none'}</dd>
+        <dt>key</dt>
+        <dd>{message.key ?? 'none'}</dd>
+        <dt>body</dt>
+        <dd>{message.body.size === 0 ? 'empty' : `${pretty(message.body.text)}\n(${bytesText(message.body.size)})`}</dd>
+      </dl>
     </section>
   )
 }
@@ -87,6 +87,7 @@ function historyText(steps: readonly Step[]): string {
 function stepText({ kind, who, queue, note }: Step): string {
   const by = who === '' ? '' : kind === 'delivered' || kind === 'dead' ? ` to ${who}` : ` by ${who}`
   const where = queue === '' || queue === who ? '' : ` (${queue})`
+  if (note === 'committed') return `committed${by}${where}`
   return `${kind}${kind === 'produced' && who === '' ? ' by hand' : by}${where}${note === '' ? '' : `: ${note}`}`
 }
 
@@ -94,10 +95,10 @@ const WIDTH = 100
 const RED: ReadonlySet<Step['kind']> = new Set(['dead', 'dropped', 'rejected', 'given up'])
 const AMBER: ReadonlySet<Step['kind']> = new Set(['sent back', 'requeued'])
 
-/** The message's history as a line: its steps in order, with simultaneous ones side by side. */
+/** The message's history as a line, where it is too long to list at once. */
 function Life({ steps }: { steps: readonly Step[] }) {
   const first = steps[0]
-  if (first === undefined) return null
+  if (first === undefined || steps.length <= FEW) return null
   const span = Math.max(1, steps.at(-1)!.t - first.t)
   return (
     <svg

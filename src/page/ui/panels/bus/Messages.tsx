@@ -5,7 +5,7 @@ import { EmptyState, Mark } from '../../design/index.ts'
 import type { Moment } from '../shared-state/moment.ts'
 import { useRowHeight } from '../parts/row-height.ts'
 import { VirtualList } from '../parts/VirtualList.tsx'
-import { placeOf, STATE } from './broker-terms.ts'
+import { outcomeOf, placeOf, STATE } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
 
 /** The messages of a broker, oldest first, each with its history in a line. */
@@ -27,7 +27,7 @@ export function Messages({
   const rowHeight = useRowHeight()
   if (list.length === 0) {
     const [title, words] = filtered
-      ? ['No results', 'Clear the filter above.']
+      ? ['No results', 'Clear the filters above.']
       : dead
         ? ['No dead letters', 'Messages that no consumer could handle, and lost messages, appear here.']
         : ['No messages yet', 'Published messages appear here.']
@@ -89,7 +89,7 @@ function Row({
   selected: boolean
   onSelect(message: Message): void
 }) {
-  const { word, meaning } = STATE[message.state]
+  const { meaning } = STATE[message.state]
   const last = message.steps.at(-1)!
   const delivered = message.steps.find((step) => step.kind === 'delivered')
   // Selects on mouse down, as list boxes do. When the list has just left its end, its rows get new elements, so the
@@ -103,17 +103,20 @@ function Row({
       aria-posinset={position}
       aria-setsize={size}
       className={styles.row}
+      data-testid="bus-message"
       onMouseDown={choose}
       onClick={choose}
     >
       <time>{clockText(message.t)}</time>
-      <code className={styles.place}>{placeOf(message)}</code>
-      <span className={styles.key}>{message.key ?? ''}</span>
+      <code className={styles.place} title={placeOf(message)}>
+        {placeOf(message)}
+      </code>
+      {message.key !== null && <span className={styles.key}>{message.key}</span>}
       <span className={styles.text}>{message.body.size === 0 ? bytesText(0) : message.body.text}</span>
       <span className={styles.outcome}>
         {meaning !== null && <Mark meaning={meaning} />}
-        {word}
-        {delivered && message.attempts > 1 && ` \u21bb${message.attempts - 1}`}
+        {outcomeOf(message)}
+        {delivered && message.attempts > 1 && `, attempt ${message.attempts}`}
         {last.t > message.t && <span className={styles.took}> +{durationText(last.t - message.t)}</span>}
       </span>
     </div>

@@ -1,5 +1,5 @@
 import type { BusSystem } from '../../../../contract/bus.ts'
-import type { BrokerView, Lane, Message, MessageState } from '../../../../views/reducers/index.ts'
+import type { BrokerView, Lane, Message, MessageState, StepKind } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
 
 /** The terms of each system. */
@@ -41,6 +41,23 @@ export const STATE: Record<MessageState, { word: string; meaning: Meaning | null
   done: { word: 'done', meaning: 'healthy' },
   dead: { word: 'dead letter', meaning: 'failed' },
   lost: { word: 'dropped', meaning: 'failed' },
+}
+
+/** What has last happened to a message, and by whom: "acknowledged by mailer". */
+export function outcomeOf({ state, steps }: Pick<Message, 'state' | 'steps'>): string {
+  const step = steps.findLast(({ kind }) => kind === DECISIVE[state])
+  if (step === undefined || step.who === '') return STATE[state].word
+  if (step.kind === 'dead') return `dead letter in ${step.who}`
+  if (step.kind === 'delivered') return `delivered to ${step.who}`
+  return `${step.kind === 'sent back' ? 'put back' : step.note === 'committed' ? 'committed' : step.kind} by ${step.who}`
+}
+
+/** The step that leads to each state. */
+const DECISIVE: Partial<Record<MessageState, StepKind>> = {
+  waiting: 'sent back',
+  out: 'delivered',
+  done: 'acknowledged',
+  dead: 'dead',
 }
 
 /** Returns a message's location in its system's notation. */

@@ -1,5 +1,11 @@
 import type { BusMessage } from '../../../../contract/bus.ts'
-import type { BrokerView } from '../../../../views/reducers/index.ts'
+import type { BrokerView, Lane } from '../../../../views/reducers/index.ts'
+
+/** The queues or partitions of a broker by name, without its internal ones, which start with two underscores. */
+export const lanesOf = ({ lanes }: BrokerView): Lane[] =>
+  [...lanes.values()]
+    .filter((lane) => !lane.channel.startsWith('__'))
+    .sort((a, b) => a.channel.localeCompare(b.channel) || (a.partition ?? 0) - (b.partition ?? 0))
 
 /**
  * Returns the channels to which a message can be published: queues or topics, or exchanges and subjects if the system

@@ -1,18 +1,31 @@
 import { X } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { useLessonStores, useUi } from '../../../stores/index.ts'
 import { clockText, hasTerm, toggled, type LogsView, type Span } from '../../../../views/reducers/index.ts'
-import { Chips, fieldStyles } from '../parts/fields.tsx'
+import { Chips, fieldStyles, SelectField } from '../parts/fields.tsx'
 import { levelChoices } from './levels.tsx'
 import styles from './LogsPanel.module.css'
 
-/** The filter as typed, and buttons for services and levels. `request`: the request whose entries are shown. */
-export function FilterBar({ view, request, counted }: { view: LogsView; request: Span | null; counted: string }) {
+/** The filter as typed, the service and the levels. `request`: the request whose entries are shown. */
+export function FilterBar({
+  view,
+  request,
+  counted,
+  children,
+}: {
+  view: LogsView
+  request: Span | null
+  counted: string
+  children: ReactNode
+}) {
   const { ui } = useLessonStores()
   const process = useUi((state) => state.selectedProcess)
   const filter = useUi((state) => state.logFilter)
   const { selectProcess, filterLogs } = ui.getState()
+  // A service that was chosen on the map may have printed nothing yet.
+  const processes = [...new Set([...view.processes, ...(process === null ? [] : [process])])].sort()
   return (
-    <div className={fieldStyles.toolbar}>
+    <div className={styles.toolbar}>
       <input
         className={`${fieldStyles.input} ${styles.filter}`}
         type="search"
@@ -22,7 +35,6 @@ export function FilterBar({ view, request, counted }: { view: LogsView; request:
         value={filter}
         onChange={(event) => filterLogs(event.target.value)}
       />
-      <span className={styles.count}>{counted}</span>
       {request !== null && (
         <button
           type="button"
@@ -35,11 +47,12 @@ export function FilterBar({ view, request, counted }: { view: LogsView; request:
           <X aria-hidden />
         </button>
       )}
-      <Chips
-        label="Services"
-        choices={[{ id: '', title: 'All' }, ...[...view.processes].map((id) => ({ id, title: id }))]}
-        pressed={(id) => (process ?? '') === id}
-        onToggle={(id) => selectProcess(id === '' || id === process ? null : id)}
+      <SelectField
+        label="Entries of"
+        hideLabel
+        choices={[{ id: '', title: 'All services' }, ...processes.map((id) => ({ id, title: id }))]}
+        value={process ?? ''}
+        onChange={(id) => selectProcess(id === '' ? null : id)}
       />
       <Chips
         label="Levels"
@@ -47,6 +60,8 @@ export function FilterBar({ view, request, counted }: { view: LogsView; request:
         pressed={(id) => hasTerm(filter, 'level', id)}
         onToggle={(id) => filterLogs(toggled(filter, 'level', id))}
       />
+      <span className={styles.count}>{counted}</span>
+      {children}
     </div>
   )
 }

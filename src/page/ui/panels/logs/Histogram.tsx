@@ -53,7 +53,7 @@ export function Histogram({
     event.currentTarget.firstElementChild!.textContent = `${clockText(column * width)}: ${wordsAt(counted, column) || 'nothing'}`
   }
   return (
-    <div className={styles.histogram}>
+    <>
       <div className={styles.chart}>
         <svg
           viewBox={`0 0 ${columns} ${HEIGHT}`}
@@ -94,7 +94,7 @@ export function Histogram({
         {isTable ? <X aria-hidden /> : <Table2 aria-hidden />}
       </IconButton>
       {isTable && <Numbers counted={counted} onMoment={onMoment} />}
-    </div>
+    </>
   )
 }
 

@@ -53,6 +53,7 @@ export const LogRow = memo(function LogRow({
     <div
       className={classes(styles.row, meaning && styles[meaning], entry.traceback && styles.traceback)}
       data-row={index}
+      data-testid="log-entry"
       {...(isSelected ? { 'aria-current': true } : {})}
     >
       <time className={styles.time}>{clockText(entry.t)}</time>

@@ -29,7 +29,7 @@ import { isPlain, linesFor, useRuler } from './ruler.tsx'
 import styles from './LogsPanel.module.css'
 
 /** Heights of a line, and of the space around a traceback. They must match the style sheet. */
-const LINE_PX = 19
+const LINE_PX = 16
 const TRACEBACK_PX = 4
 
 /** The output of the services, up to the moment in view. */
@@ -85,62 +85,67 @@ function Logs({ moment }: { moment: Moment }) {
         view={view}
         request={request}
         counted={`${narrowed ? `${shown.toLocaleString('en')} of ` : ''}${countText(countUpTo(view.entries, moment), 'entry', 'entries')}`}
-      />
+      >
+        {matching.length > 0 && (
+          <Histogram entries={matching} settled={settled} now={moment.now} end={moment.end} onMoment={goTo} />
+        )}
+      </FilterBar>
       {ruler}
-      {matching.length > 0 && (
-        <Histogram entries={matching} settled={settled} now={moment.now} end={moment.end} onMoment={goTo} />
-      )}
-      {shown === 0 ? (
-        <EmptyState icon={<ScrollText />} title={narrowed ? 'No results' : 'No output yet'}>
-          {narrowed
-            ? 'Clear the filter, or choose another service.'
-            : `No service had printed anything by ${clockText(moment.now)}.`}
-        </EmptyState>
-      ) : (
-        <div ref={list} className={styles.list} onClick={onClick} onCopy={(event) => copyAsWritten(event, matching)}>
-          <VirtualList
-            label="Logs"
-            items={matching}
-            count={shown}
-            settled={settled}
-            layout={`${columns} ${showProcess} ${key}`}
-            height={(entry) =>
-              linesFor(entry.shown, leadOf(entry, showProcess), columns) * LINE_PX +
-              (entry.traceback ? TRACEBACK_PX : 0)
-            }
-            guessed={(entry) => !isPlain(entry.shown)}
-            row={(entry, index) => (
-              <LogRow
-                entry={entry}
-                text={entry.shown}
-                level={entry.level}
-                index={index}
-                columns={columns}
-                showProcess={showProcess}
-                isSelected={index === at}
-                places={places}
-              />
-            )}
-            reveal={at}
-            onView={(first, last) => {
-              inView.current = [first, last]
+      <div className={styles.body}>
+        {shown === 0 ? (
+          <div className={styles.empty}>
+            <EmptyState icon={<ScrollText />} title={narrowed ? 'No results' : 'No output yet'}>
+              {narrowed
+                ? 'Clear the filter, or choose another service.'
+                : `No service had printed anything by ${clockText(moment.now)}.`}
+            </EmptyState>
+          </div>
+        ) : (
+          <div ref={list} className={styles.list} onClick={onClick} onCopy={(event) => copyAsWritten(event, matching)}>
+            <VirtualList
+              label="Logs"
+              items={matching}
+              count={shown}
+              settled={settled}
+              layout={`${columns} ${showProcess} ${key}`}
+              height={(entry) =>
+                linesFor(entry.shown, leadOf(entry, showProcess), columns) * LINE_PX +
+                (entry.traceback ? TRACEBACK_PX : 0)
+              }
+              guessed={(entry) => !isPlain(entry.shown)}
+              row={(entry, index) => (
+                <LogRow
+                  entry={entry}
+                  text={entry.shown}
+                  level={entry.level}
+                  index={index}
+                  columns={columns}
+                  showProcess={showProcess}
+                  isSelected={index === at}
+                  places={places}
+                />
+              )}
+              reveal={at}
+              onView={(first, last) => {
+                inView.current = [first, last]
+              }}
+              onKey={onKey}
+              follow={at < 0}
+            />
+          </div>
+        )}
+        {at >= 0 && at < shown && (
+          <EntryDetails
+            entry={selected!}
+            moment={moment}
+            onFilter={addFilter}
+            onClose={() => {
+              setSelected(null)
+              list.current?.querySelector<HTMLElement>('[role=log]')?.focus()
             }}
-            onKey={onKey}
-            follow={at < 0}
           />
-        </div>
-      )}
-      {at >= 0 && at < shown && (
-        <EntryDetails
-          entry={selected!}
-          moment={moment}
-          onFilter={addFilter}
-          onClose={() => {
-            setSelected(null)
-            list.current?.querySelector<HTMLElement>('[role=log]')?.focus()
-          }}
-        />
-      )}
+        )}
+      </div>
     </div>
   )
 }
