@@ -8,6 +8,7 @@ import { DESKTOP, PHONE } from './page.ts'
 declare global {
   interface Window {
     stores: LessonStores
+    inspections: number
   }
 }
 
@@ -23,6 +24,7 @@ async function open(page: Page, query = ''): Promise<void> {
 }
 
 async function ask(page: Page, sql: string): Promise<void> {
+  await page.getByRole('button', { name: 'Query', exact: true }).click()
   await page.getByLabel('SQL').fill(sql)
   await page.getByLabel('SQL').press('Shift+Enter')
 }
@@ -45,9 +47,7 @@ for (const theme of ['light', 'dark']) {
           ),
         ).toEqual([])
       }
-      await page.getByRole('button', { name: 'Show tables' }).click()
-      await page.getByRole('button', { name: 'orders', exact: true }).click()
-      await expect(page.getByRole('columnheader', { name: 'customer' })).toBeVisible()
+      await expect(page.getByRole('columnheader', { name: 'note' })).toBeVisible()
       await wrong('rows')
       await ask(page, 'select *\nfrom nothing')
       await expect(page.getByRole('alert')).toContainText('relation "nothing" does not exist')
@@ -60,12 +60,48 @@ for (const theme of ['light', 'dark']) {
   }
 }
 
-test('[J42] a table is read by a query that stays in the box, and its text stays text', async ({ page }) => {
+test('[U36] by keyboard: the tree is open, and a table shows its rows as text', async ({ page }) => {
   await open(page)
-  await page.getByRole('button', { name: 'Show tables' }).click()
-  await page.getByRole('button', { name: '"Mixed Case"' }).click()
-  await expect(page.getByLabel('SQL')).toHaveValue('select * from "Mixed Case" limit 100')
-  await page.getByRole('button', { name: 'orders', exact: true }).click()
+  const rows = page.getByTestId('database-row')
+  await expect(page.getByTestId('database-table')).toHaveText(['orders 1,234', 'old.Mixed Case 0', 'items 3'])
+  await expect(rows.first()).toHaveText('orders-0<img src=x onerror=alert(1)>')
+  await expect(page.getByText('The latest 100 of 1,234 rows.')).toBeAttached()
+  await page.getByRole('treeitem', { selected: true }).focus()
+  for (const key of ['ArrowLeft', 'ArrowLeft', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key)
+  await expect(page.getByTestId('database-table')).toHaveText(['items 3'])
+  await expect(rows).toHaveCount(3)
+})
+
+test('[U36] tables are read after a write, and neither after a read, nor while hidden, nor for the past', async ({
+  page,
+}) => {
+  await page.clock.install()
+  await open(page)
+  await expect(page.getByTestId('database-row').first()).toBeVisible()
+  const inspectionsAfter = async (text: string): Promise<number> => {
+    await page.evaluate((text) => {
+      const { run } = window.stores
+      const { events, clock, version } = run.getState()
+      const statement = { session: 20, client: 'orders', database: 'shop', text, rows: 1, durationMs: 0 }
+      const log = events as unknown as object[]
+      log.push({ seq: log.length, t: clock.now, process: 'db', kind: 'db.statement', ...statement })
+      run.setState({ version: version + 1 })
+    }, text)
+    for (let i = 0; i < 3; i++) await page.clock.runFor(2000)
+    return page.evaluate(() => window.inspections)
+  }
+  expect(await inspectionsAfter('SELECT count(*) FROM orders')).toBe(1)
+  expect(await inspectionsAfter('DELETE FROM orders')).toBe(2)
+  await page.evaluate(() => window.stores.ui.getState().setCursor(50e6))
+  await expect(page.getByText('These are the rows as they are now, not as they were at 00:00.050.')).toBeVisible()
+  expect(await inspectionsAfter('SELECT 1')).toBe(2)
+  await page.getByRole('tab', { name: 'Requests' }).click()
+  expect(await inspectionsAfter('DELETE FROM orders')).toBe(2)
+})
+
+test('[J42] what a query returns stays text', async ({ page }) => {
+  await open(page)
+  await ask(page, 'select * from orders')
   const answer = page.getByRole('region', { name: 'Answer' })
   await expect(answer).toContainText('<img src=x onerror=alert(1)> 7')
   await expect(answer).toContainText('1,234 rows, of which these are the first 200')
@@ -81,7 +117,7 @@ test('[J42] a query that waits says for whom, and can be cancelled', async ({ pa
     /stock has waited .* for a row of stock.*behind orders, whose last statement was:UPDATE stock SET n = n - \$1/,
   )
   await expect(waits.getByRole('listitem').nth(1)).toContainText('your session has waited')
-  await page.getByRole('button', { name: 'Tables', exact: true }).click()
+  await page.getByRole('button', { name: 'Query', exact: true }).click()
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByRole('alert')).toContainText('canceling statement due to user request57014')
 })

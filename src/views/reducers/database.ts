@@ -32,6 +32,8 @@ export interface StatementView {
 export interface QueryView {
   id: string
   sql: string
+  /** Undefined for the server's default database. */
+  database: string | undefined
   at: Ns
   answer: QueryAnswer | null
   answeredAt: Ns
@@ -57,8 +59,8 @@ export const databases = reducer<DatabasesView>(
     if (event.kind.startsWith('db.')) takeOf(serverOf(servers, event.process), event as DatabaseEvent)
     else if (event.kind === 'process.exit') servers.get(event.process)?.sessions.clear()
     else if (event.kind === 'command' && event.command.type === 'query') {
-      const { process, id, sql } = event.command
-      serverOf(servers, process).queries.set(id, { id, sql, at: event.t, answer: null, answeredAt: 0 })
+      const { process, id, sql, database } = event.command
+      serverOf(servers, process).queries.set(id, { id, sql, database, at: event.t, answer: null, answeredAt: 0 })
     } else if (event.kind === 'query.answer') {
       const { seq: _seq, t, process, kind: _kind, aside: _aside, ...answer } = event
       const query = servers.get(process)?.queries.get(answer.query)

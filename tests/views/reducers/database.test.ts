@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { databases, slowest, waiting, type ServerView } from '../../../src/views/reducers/index.ts'
 import { withoutValues } from '../../../src/views/reducers/database.ts'
 import { pointedAt } from '../../../src/page/ui/panels/database/Answer.tsx'
+import { databaseWrites } from '../../../src/views/reducers/database-writes.ts'
 import { script } from './events.ts'
 
 const seen = (events: ReturnType<typeof script>['events']): ServerView =>
@@ -69,6 +70,20 @@ describe('[J42] a database in the log', () => {
     expect(seen(s.events).queries.get('a')!.answer).toBeNull()
     s.add(3, 'db', 'query.answer', { query: 'a', results: [], notices: [], error: null, transaction: 'open' })
     expect(seen(s.events).queries.get('a')).toMatchObject({ at: 1e6, answeredAt: 3e6, answer: { transaction: 'open' } })
+  })
+
+  it.each<[string[], number]>([
+    [['BEGIN', 'SELECT count(*) FROM t WHERE a IN ($1)', 'COMMIT', ';'], -1],
+    [['BEGIN', 'INSERT INTO t VALUES (1)', 'SELECT 1', 'COMMIT', 'SELECT 1', 'COMMIT'], 3],
+    [['select place_order($1)'], 0],
+    [['select 1; delete from t'], 0],
+    [['select * into copy from t'], 0],
+    [['with gone as (delete from t returning *) select * from gone'], 0],
+  ])('[U36] knows the last of %j that may have changed a table', (statements, expected) => {
+    const s = script()
+    for (const text of statements)
+      s.add(1, 'db', 'db.statement', { session: 1, client: 'web', database: 'shop', text, rows: 1, durationMs: 0 })
+    expect(databaseWrites.apply(databaseWrites.create(), s.events).latest.get('db') ?? -1).toBe(expected)
   })
 
   it('points at the place of an error', () => {

@@ -13,16 +13,18 @@ const TRANSACTION = {
 /** What a database has answered: the rows of each statement, its notices and its error. */
 export function Answer({
   sql,
+  database,
   answer: { results, notices, error, transaction },
   took,
 }: {
   sql: string
+  database?: string | undefined
   answer: QueryAnswer
   took: Ns
 }) {
   return (
     <section className={styles.answer} aria-label="Answer" tabIndex={0}>
-      <code className={styles.sql}>{sql}</code>
+      <code className={styles.sql}>{database === undefined ? sql : `${database}=# ${sql}`}</code>
       {notices.map((notice, i) => (
         <p key={i} className={styles.soft}>
           {notice}
@@ -57,9 +59,7 @@ function Result({ result: { columns, rows, count, tag } }: { result: QueryResult
             {rows.map((row, r) => (
               <tr key={r}>
                 {row.map((value, i) => (
-                  <td key={i} className={classes(value === null && styles.null)}>
-                    {value ?? 'null'}
-                  </td>
+                  <Cell key={i} value={value} />
                 ))}
               </tr>
             ))}
@@ -73,6 +73,16 @@ function Result({ result: { columns, rows, count, tag } }: { result: QueryResult
     </>
   )
 }
+
+/** A long value ends in an ellipsis, and its tooltip has the rest. */
+export const Cell = ({ value }: { value: string | null }) => (
+  <td
+    className={classes(value === null && styles.null)}
+    title={value !== null && value.length > 40 ? value : undefined}
+  >
+    {value ?? 'null'}
+  </td>
+)
 
 function Failure({ sql, error: { code, message, detail, hint, position } }: { sql: string; error: QueryError }) {
   return (

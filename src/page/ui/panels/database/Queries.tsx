@@ -1,30 +1,51 @@
-import { CircleStop, Play, RefreshCw, Table } from 'lucide-react'
+import { CircleStop, Play } from 'lucide-react'
 import { useState } from 'react'
+import type { DatabaseContents } from '../../../../contract/inspection.ts'
+import type { QueryAnswer } from '../../../../contract/queries.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { durationText, type QueryView, type ServerView } from '../../../../views/reducers/index.ts'
-import { Button, classes, IconButton, Kbd } from '../../design/index.ts'
+import { Button, classes } from '../../design/index.ts'
 import { useLabStatus, type Moment } from '../shared-state/moment.ts'
 import { fieldStyles } from '../parts/fields.tsx'
 import { Answer } from './Answer.tsx'
-import { readsTable, tablesIn, TABLES } from './tables.ts'
+import { interpret, withHint } from './psql.ts'
 import styles from './DatabasePanel.module.css'
 
-/** A query box. Each table is a button that reads its rows. */
-export function Queries({ server, moment, showWaiting }: { server: ServerView; moment: Moment; showWaiting(): void }) {
+/** A query box, and the result of the last query. Without `database`, queries go to the server's default one. */
+export function Queries({
+  server,
+  contents,
+  database,
+  moment,
+  onDatabase,
+  showWaiting,
+}: {
+  server: ServerView
+  contents: DatabaseContents | null
+  database: string | undefined
+  moment: Moment
+  onDatabase(name: string): void
+  showWaiting(): void
+}) {
   const { run } = useLessonStores()
   const { why } = useLabStatus(moment)
-  const [sql, setSql] = useState('')
-  const all = [...server.queries.values()]
-  const last = all.findLast((query) => query.sql !== TABLES)
-  const tables = tablesIn(all)
-  const isSendable = why === '' && sql.trim() !== ''
-  const send = (text: string) => {
-    run.getState().query(server.name, text)
+  const [text, setText] = useState('')
+  /** The last command of psql, unless a query came after it. */
+  const [command, setCommand] = useState<{ text: string; answer: QueryAnswer } | null>(null)
+  const queries = [...server.queries.values()]
+  const last = queries.at(-1)
+  const isSendable = why === '' && text.trim() !== ''
+  const send = () => {
+    if (!isSendable) return
+    const next = interpret(text, database, contents?.databases ?? null)
+    if (next.database !== undefined && next.database !== database) onDatabase(next.database)
+    setCommand(next.answer && { text, answer: next.answer })
+    if (next.sql !== '') run.getState().query(server.name, next.sql, next.database)
   }
-  const open = (table: string) => {
-    setSql(readsTable(table))
-    send(readsTable(table))
+  const cancel = ({ database }: QueryView) => {
+    run.getState().send({ type: 'cancel', process: server.name, ...(database === undefined ? {} : { database }) })
   }
+  const hint = why || (moment.past ? 'A query takes the lab back to the moment in view, and continues from there.' : '')
   return (
     <>
       <form
@@ -32,78 +53,72 @@ export function Queries({ server, moment, showWaiting }: { server: ServerView; m
         aria-label="Query"
         onSubmit={(e) => {
           e.preventDefault()
-          if (isSendable) send(sql)
-        }}
-        onKeyDown={(e) => {
-          if (e.key === 'Enter' && e.shiftKey) {
-            e.preventDefault()
-            if (isSendable) send(sql)
-          }
+          send()
         }}
       >
-        <div className={styles.tables} role="group" aria-label="Tables">
-          {tables === null ? (
-            <Button size="sm" icon={<Table aria-hidden />} isDisabled={why !== ''} onPress={() => send(TABLES)}>
-              Show tables
-            </Button>
-          ) : (
-            <>
-              {tables.map((table) => (
-                <button
-                  key={table}
-                  type="button"
-                  className={styles.table}
-                  disabled={why !== ''}
-                  onClick={() => open(table)}
-                >
-                  {table}
-                </button>
-              ))}
-              {tables.length === 0 && <span className={styles.soft}>No tables yet.</span>}
-              <IconButton size="sm" label="List the tables again" isDisabled={why !== ''} onPress={() => send(TABLES)}>
-                <RefreshCw aria-hidden />
-              </IconButton>
-            </>
-          )}
-        </div>
         <textarea
           className={classes(fieldStyles.input, fieldStyles.mono, fieldStyles.grows)}
           aria-label="SQL"
-          rows={2}
+          rows={1}
           spellCheck={false}
           autoCapitalize="off"
-          placeholder="select * from orders"
-          value={sql}
-          onChange={(e) => setSql(e.target.value)}
-        />
-        <div className={styles.actions}>
-          <Button type="submit" variant="primary" size="sm" icon={<Play aria-hidden />} isDisabled={!isSendable}>
-            Run query
-          </Button>
-          <span className={styles.soft}>{why === '' ? <Kbd keys="Shift+Enter" /> : why}</span>
-        </div>
-      </form>
-      {last && (
-        <Last
-          query={last}
-          isWaiting={isWaiting(server)}
-          canCancel={why === ''}
-          now={moment.now}
-          cancel={() => {
-            run.getState().send({ type: 'cancel', process: server.name })
+          placeholder={'SQL or \\dt, then Shift+Enter'}
+          value={text}
+          onChange={(e) => setText(e.target.value)}
+          onKeyDown={(e) => {
+            if (e.key !== 'Enter' || !e.shiftKey) return
+            e.preventDefault()
+            send()
           }}
-          showWaiting={showWaiting}
         />
+        <Button type="submit" variant="primary" size="sm" icon={<Play aria-hidden />} isDisabled={!isSendable}>
+          Run query
+        </Button>
+      </form>
+      {hint !== '' && <p className={styles.notice}>{hint}</p>}
+      {inTransaction(queries)
+        .filter((query) => command !== null || query.database !== last?.database)
+        .map((query) => (
+          <p key={query.id} className={styles.notice}>
+            {`Your transaction in ${query.database ?? 'the default database'} is still open.`}
+          </p>
+        ))}
+      {command !== null ? (
+        <Answer sql={command.text} answer={command.answer} took={0} />
+      ) : last?.answer ? (
+        <Answer
+          sql={last.sql}
+          database={last.database}
+          answer={withHint(last.answer, last.database, contents?.databases ?? [])}
+          took={last.answeredAt - last.at}
+        />
+      ) : (
+        last && (
+          <Pending
+            query={last}
+            isWaiting={isWaiting(server)}
+            canCancel={why === ''}
+            now={moment.now}
+            cancel={() => cancel(last)}
+            showWaiting={showWaiting}
+          />
+        )
       )}
     </>
   )
 }
 
+/** The last query in each database in which the learner has left a transaction open. */
+const inTransaction = (queries: readonly QueryView[]): QueryView[] =>
+  [...new Map(queries.map((query) => [query.database, query])).values()].filter(
+    ({ answer }) => answer !== null && answer.transaction !== 'none',
+  )
+
 /** The learner's session comes from the server's own container. */
 const isWaiting = ({ name, sessions }: ServerView): boolean =>
   [...sessions.values()].some(({ client, waits }) => client === name && waits !== null)
 
-function Last({
+function Pending({
   query,
   isWaiting,
   canCancel,
@@ -118,7 +133,6 @@ function Last({
   cancel(): void
   showWaiting(): void
 }) {
-  if (query.answer !== null) return <Answer sql={query.sql} answer={query.answer} took={query.answeredAt - query.at} />
   return (
     <p className={styles.pending} role="status">
       {isWaiting ? 'Waiting for a lock' : 'No answer yet'}, {durationText(now - query.at)}

@@ -1,8 +1,8 @@
 import type { WorldCommand } from '../../../../../src/contract/commands.ts'
 import type { LabEvent } from '../../../../../src/contract/events.ts'
+import type { Inspection, Table, TableChoice } from '../../../../../src/contract/inspection.ts'
 import type { Lab } from '../../../../../src/contract/lab.ts'
 import type { QueryAnswer } from '../../../../../src/contract/queries.ts'
-import { TABLES } from '../../../../../src/page/ui/panels/database/tables.ts'
 import { script } from '../../../../views/reducers/events.ts'
 import { lab as lessonLab } from './lesson.ts'
 
@@ -83,7 +83,7 @@ const rows = (columns: string[], all: (string | null)[][], count = all.length) =
   answer({ results: [{ columns, rows: all, count, tag: `SELECT ${count}` }] })
 
 /**
- * What this database answers: a few tables, an error for what it does not know, and nothing to an UPDATE, which waits.
+ * What this database answers: some orders, an error for what it does not know, and nothing to an UPDATE, which waits.
  */
 export function databaseEvents(
   command: Extract<WorldCommand, { type: 'query' | 'cancel' }>,
@@ -116,27 +116,54 @@ export function databaseEvents(
       },
     ]
   }
-  const said =
-    sql === TABLES
-      ? rows(['table'], [['orders'], ['stock'], ['"Mixed Case"'], ['shop.items']])
-      : /from orders/.test(sql)
-        ? rows(
-            ['id', 'customer', 'note', 'placed'],
-            Array.from({ length: 200 }, (_, i) => [
-              String(i),
-              `<img src=x onerror=alert(1)> ${i}`,
-              i % 3 === 0 ? null : 'a note that is rather long, for a cell',
-              '2026-12-20 15:04:05+00',
-            ]),
-            1234,
-          )
-        : answer({
-            error: {
-              code: '42P01',
-              message: `relation "nothing" does not exist`,
-              position: sql.indexOf('nothing') + 1,
-            },
-          })
+  const said = /from orders/.test(sql)
+    ? rows(
+        ['id', 'customer', 'note', 'placed'],
+        Array.from({ length: 200 }, (_, i) => [
+          String(i),
+          `<img src=x onerror=alert(1)> ${i}`,
+          i % 3 === 0 ? null : 'a note that is rather long, for a cell',
+          '2026-12-20 15:04:05+00',
+        ]),
+        1234,
+      )
+    : answer({
+        error: {
+          code: '42P01',
+          message: `relation "nothing" does not exist`,
+          position: sql.indexOf('nothing') + 1,
+        },
+      })
   return [{ ...at, process, kind: 'query.answer', query, ...said }]
 }
 let waits = ''
+
+const table = (database: string, schema: string, name: string, count: number): Table => ({
+  database,
+  schema,
+  name,
+  count,
+  isView: false,
+  columns: ['id', 'note'].map((name) => ({ name, type: 'text', isNullable: true, isKey: false, default: null })),
+})
+const SHOP = [table('shop', 'public', 'orders', 1234), table('shop', 'old', 'Mixed Case', 0)]
+const STOCK = [table('stock', 'public', 'items', 3)]
+
+/** The tables of this database. It counts the calls in `inspections`, for the tests. */
+export async function inspectDatabase(_process: string, choice: TableChoice): Promise<Inspection> {
+  Object.assign(globalThis, { inspections: ++inspections })
+  const all = [...SHOP, ...STOCK]
+  const table =
+    all.find(({ name }) => name === choice.name) ?? all.find(({ database }) => database === choice.database) ?? all[0]!
+  const rows = Array.from({ length: Math.min(100, table.count!) }, (_, i) => ({
+    written: 900 - i,
+    values: [`${table.name}-${i}`, i % 3 === 2 ? null : '<img src=x onerror=alert(1)>'],
+  }))
+  const databases = [
+    { name: 'shop', tables: SHOP },
+    { name: 'stock', tables: STOCK },
+    { name: 'postgres', tables: [] },
+  ]
+  return { databases, selected: { table, rows } }
+}
+let inspections = 0

@@ -2,7 +2,7 @@ import type { Pace, WorldCommand } from '../../../../../src/contract/commands.ts
 import type { LabEvent } from '../../../../../src/contract/events.ts'
 import type { CheckResult, Verdict } from '../../../../../src/contract/grade.ts'
 import type { RunListener, RunSummary, SandboxRuntime } from '../../../../../src/contract/runtime.ts'
-import { databaseEvents } from './database.ts'
+import { databaseEvents, inspectDatabase } from './database.ts'
 import { answerOf } from './site.ts'
 import { generateLog } from '../../../../views/reducers/generate.ts'
 
@@ -196,6 +196,7 @@ function play(runId: string, script: Script, listener: RunListener) {
   return {
     id: runId,
     send: act,
+    inspect: inspectDatabase,
     pace(to: Pace) {
       pace = to
       listener.clock({ now, steps, pace, idle: false })
