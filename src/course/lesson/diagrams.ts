@@ -1,7 +1,12 @@
 import type { Token } from 'markdown-it'
 import type { Extras } from './extras.ts'
 
-const SMALLEST = 0.8
+/** The width of a lesson's text on a laptop, in px. */
+const COLUMN = 352
+/** The smallest scale. At this one, a sequence diagram with four participants fits the column. */
+const SMALLEST = 0.55
+/** Gaps for a diagram that is too wide with the library's own. */
+const TIGHT = { nodeSpacing: 16, layerSpacing: 32 }
 
 /** Lines that draw nothing themselves. */
 const SILENT = /^(%%|acc(Title|Descr)\b|participant\b|actor\b|end$|$)/
@@ -33,17 +38,29 @@ export function diagram(
   const title = /^\s*accTitle ?:(.*)$/m.exec(source)?.[1]?.trim()
   const written = /^\s*accDescr ?:(.*)$/m.exec(source)?.[1]?.trim()
   // Removes the diagram's own style sheet, which would affect every picture of the page and load a font from a server.
-  const svg = draw(source.replace(/^\s*acc(Title|Descr) ?:.*\n?/gm, ''))
+  const svg = fitted(source.replace(/^\s*acc(Title|Descr) ?:.*\n?/gm, ''), draw)
     .replace(/<style>[^]*?<\/style>\s*/, '')
     .replace(/ style="[^"]*"/, '')
   const said = [title, written ?? arrowsOf(svg)].filter((part) => part !== undefined && part !== '').join('. ')
   // Two pictures of a page must not use the same ids for their arrow heads.
   const own = `diagram-${map![0]}-`
   const shown = svg.replace(/ id="/g, ` id="${own}`).replace(/url\(#/g, `url(#${own}`)
-  // The diagram shrinks with the text as long as its words are readable. Below that width it scrolls.
-  const least = Math.round(Number(/ width="([\d.]+)"/.exec(svg)?.[1] ?? 0) * SMALLEST)
+  // The diagram shrinks with the text so that it is seen whole. Only a very wide one scrolls.
+  const least = Math.round(widthOf(svg) * SMALLEST)
   return `<figure class="diagram" tabindex="0">${shown.replace('<svg ', `<svg role="img" aria-label="${escape(said)}" style="min-width:${least}px" `)}</figure>\n`
 }
+
+/** Draws a diagram as written if that fits the column; otherwise with smaller gaps, or from top to bottom. */
+function fitted(source: string, draw: NonNullable<Extras['drawDiagram']>): string {
+  const written = draw(source)
+  if (widthOf(written) <= COLUMN) return written
+  const tight = draw(source, TIGHT)
+  if (widthOf(tight) <= COLUMN) return tight
+  const upright = draw(source.replace(/^(\s*(?:flowchart|graph|direction) +)(?:LR|RL)\b/m, '$1TB'), TIGHT)
+  return widthOf(upright) < widthOf(tight) ? upright : tight
+}
+
+const widthOf = (svg: string): number => Number(/ width="([\d.]+)"/.exec(svg)?.[1] ?? 0)
 
 /** Lists the arrows: "Client to orders: GET /orders; orders to payments" */
 function arrowsOf(svg: string): string {

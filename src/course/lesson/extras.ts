@@ -4,7 +4,7 @@ import type { MarkdownIt } from 'markdown-it'
 export interface Extras {
   footnotes?: (md: MarkdownIt) => void
   /** Converts Mermaid's syntax to SVG. Throws an error that says what is unreadable. */
-  drawDiagram?: (source: string) => string
+  drawDiagram?: (source: string, gaps?: { nodeSpacing: number; layerSpacing: number }) => string
   sizeOfImage?: (bytes: Uint8Array) => { width: number; height: number }
 }
 
@@ -13,7 +13,8 @@ export async function extrasFor(text: string): Promise<Extras> {
   if (text.includes('[^')) extras.footnotes = (await import('markdown-it-footnote')).default
   if (/^\s*(```+|~~~+)\s*mermaid/m.test(text)) {
     const { renderMermaidSVG } = await import('beautiful-mermaid')
-    extras.drawDiagram = (source) => renderMermaidSVG(source, { transparent: true, padding: 4, font: 'Inter' })
+    extras.drawDiagram = (source, gaps) =>
+      renderMermaidSVG(source, { transparent: true, padding: 4, font: 'Inter', ...gaps })
   }
   if (text.includes('![')) extras.sizeOfImage = (await import('image-size')).imageSize
   return extras
