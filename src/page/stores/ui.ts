@@ -36,7 +36,8 @@ export interface UiState {
   /** The filter of the logs as typed, and the request whose entries they show; null for all. */
   logFilter: string
   logRequest: TracedRequest | null
-  /** The selected request in the traces. */
+  /** The filter of the traces as typed, and the request that is selected there. */
+  traceFilter: string
   traced: TracedRequest | null
   metricsView: MetricsView
   /** The moment that the panels show; null means now. */
@@ -62,6 +63,7 @@ export interface UiState {
   filterLogs(filter: string): void
   /** Shows all entries of a service, or of a request and all that it caused. */
   showLogs(of: string | TracedRequest): void
+  filterTraces(filter: string): void
   selectRequest(request: TracedRequest | null): void
   /** Shows a request in the traces. */
   showTrace(request: TracedRequest): void
@@ -104,6 +106,7 @@ export function createUi(): UiStore {
       selectedProcess: null,
       logFilter: '',
       logRequest: null,
+      traceFilter: '',
       traced: null,
       metricsView: 'services',
       sending: null,
@@ -127,8 +130,9 @@ export function createUi(): UiStore {
           panel: 'logs',
           ...ask('panels'),
         }),
+      filterTraces: (traceFilter) => set({ traceFilter }),
       selectRequest: (traced) => set({ traced }),
-      showTrace: (traced) => set({ traced, range: null, panel: 'traces', ...ask('panels') }),
+      showTrace: (traced) => set({ traced, traceFilter: '', range: null, panel: 'traces', ...ask('panels') }),
       showMetrics: (metricsView) => set({ metricsView, panel: 'metrics', ...ask('panels') }),
       select: (selectedSeq, t) => set({ selectedSeq, cursor: t }),
       setCursor: (cursor) => set({ cursor }),

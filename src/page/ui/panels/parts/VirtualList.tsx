@@ -41,8 +41,12 @@ interface VirtualListProps<T> {
   layout: string
   /** Stays at the end while the list grows, until the reader scrolls away from it. */
   follow: boolean
+  /** While the list follows its end, this row does not leave the view at the top. */
+  anchor?: number
   /** Brings this row into view when it changes; -1 for none. */
   reveal?: number
+  /** The row to put at the top then, as far as the revealed one stays in view; -1 to scroll as little as possible. */
+  revealFrom?: number
   /** Called with the rows in view whenever they change. */
   onView?(first: number, last: number): void
   label: string
@@ -76,7 +80,9 @@ export function VirtualList<T>({
   onPress,
   layout,
   follow,
+  anchor = -1,
   reveal = -1,
+  revealFrom = -1,
   onView,
   label,
   role = 'log',
@@ -97,7 +103,9 @@ export function VirtualList<T>({
   offsets.take(items, count, settled, layout, height)
   const size = offsets.size()
   const stays = follow && pinned
-  const from = stays ? size - view : Math.min(top.current, size - view)
+  const isAnchored = anchor >= 0 && offsets.of(anchor) < size - view
+  const latest = isAnchored ? offsets.of(anchor) : size - view
+  const from = stays ? latest : Math.min(top.current, size - view)
   firstInView.current = offsets.at(from)
   const lastInView = offsets.at(from + view)
   // As many recycled rows at each place of the list, so that scrolling changes neither their elements nor the size of
@@ -126,12 +134,13 @@ export function VirtualList<T>({
     drawAgain()
   })
   useLayoutEffect(() => {
-    if (stays) scrollTo(size)
-  }, [stays, size, view])
+    if (stays) scrollTo(isAnchored ? latest : size)
+  }, [stays, size, view, latest])
   useLayoutEffect(() => {
     const room = scroller.current!.clientHeight
     if (reveal < 0 || reveal >= count || room === 0) return
-    if (offsets.of(reveal) < top.current) scrollTo(offsets.of(reveal))
+    if (revealFrom >= 0) scrollTo(Math.max(offsets.of(revealFrom), offsets.of(reveal + 1) - room))
+    else if (offsets.of(reveal) < top.current) scrollTo(offsets.of(reveal))
     else if (offsets.of(reveal + 1) > top.current + room) scrollTo(offsets.of(reveal + 1) - room)
     else return
     setPinned(size - room - top.current < NEAR_PX)
@@ -147,11 +156,12 @@ export function VirtualList<T>({
     const left = scrollHeight - scrollTop - clientHeight
     // Only scrolling up leaves the end, because a list that grows, shrinks or is resized scrolls by itself.
     const goneUp = scrollTop < top.current - 1 && left > 1
+    const hasLeftAnchor = isAnchored && Math.abs(scrollTop - top.current) > 1
     top.current = scrollTop
     if (recycled > 0) startScrolling(scroller.current!)
     flushSync(() => {
-      if (goneUp) setPinned(false)
-      else if (left < NEAR_PX) setPinned(true)
+      if (goneUp || hasLeftAnchor) setPinned(false)
+      else if (left < NEAR_PX && !isAnchored) setPinned(true)
       if (offsets.at(scrollTop) !== firstInView.current) drawAgain()
     })
   }

@@ -1,10 +1,10 @@
 import { Copy, GitCompareArrows, ScrollText, Workflow, X } from 'lucide-react'
-import { lazy, Suspense, useState } from 'react'
+import { lazy, Suspense, useRef, useState } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { clockText, durationText, type Span } from '../../../../views/reducers/index.ts'
-import { Button, classes, tell } from '../../design/index.ts'
+import { Button, classes, IconButton, tell } from '../../design/index.ts'
 import { paired, tookOf } from './compare.ts'
 import { curlOf } from './curl.ts'
 import styles from './TracesPanel.module.css'
@@ -22,6 +22,7 @@ export function Details({
   known,
   events,
   onCompare,
+  onClose,
 }: {
   span: Span
   root: Span
@@ -30,12 +31,26 @@ export function Details({
   known: Parameters<typeof Why>[0]['known']
   events: readonly LabEvent[]
   onCompare(root: Span | null): void
+  onClose(): void
 }) {
   const { ui } = useLessonStores()
   const [isDrawn, setDrawn] = useState(false)
+  const section = useRef<HTMLElement>(null)
   const { now } = known
   return (
-    <section className={styles.details} aria-label="The selected request">
+    <section ref={section} className={styles.details} aria-label="The selected request">
+      <IconButton
+        size="sm"
+        label="Close the details"
+        className={styles.close!}
+        onPress={() => {
+          // This button is about to disappear.
+          section.current!.parentElement!.querySelector<HTMLElement>('[role=tree]')!.focus()
+          onClose()
+        }}
+      >
+        <X aria-hidden />
+      </IconButton>
       <Why span={span} known={known} />
       {span.exported !== null && (
         <p className={styles.hint}>{span.to} exported a span for it (OpenTelemetry): the line above the bar.</p>

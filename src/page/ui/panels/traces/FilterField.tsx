@@ -32,7 +32,7 @@ export const FilterField = memo(function FilterField({
     )
   return (
     <>
-      <div className={fieldStyles.toolbar}>
+      <div className={`${fieldStyles.toolbar} ${styles.filter}`}>
         <input
           className={`${fieldStyles.input} ${fieldStyles.grow}`}
           type="search"

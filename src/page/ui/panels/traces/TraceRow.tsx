@@ -49,6 +49,7 @@ export const TraceRow = memo(
       <div
         id={rowId(id)}
         role="treeitem"
+        data-testid="trace"
         title={`${what}, ${whoText(from)} to ${to}`}
         aria-level={depth + 1}
         aria-posinset={position}

@@ -1,5 +1,5 @@
 import { ChartNoAxesGantt } from 'lucide-react'
-import { useCallback, useMemo, useState, type KeyboardEvent } from 'react'
+import { useMemo, useState, type KeyboardEvent } from 'react'
 import { useLessonStores, useUi } from '../../../stores/index.ts'
 import { criticalPath, faults, timeline, traces, type Span, type TracesView } from '../../../../views/reducers/index.ts'
 import { EmptyState } from '../../design/index.ts'
@@ -43,13 +43,20 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
   const known = { traces: view, faults: useWholeView(faults, moment), timeline: useWholeView(timeline, moment), now }
   const { ui } = useLessonStores()
   const selected = useUi(({ traced }) => (traced?.log === log ? traced.span : null))
-  const setSelected = useCallback(
-    (span: number | null) => ui.getState().selectRequest(span === null ? null : { span, log }),
-    [ui, log],
-  )
-  const [folded, setFolded] = useState<ReadonlySet<number>>(new Set())
+  /** The request that was last selected in this list. Any other was asked for by a link. */
+  const [picked, setPicked] = useState<number | null>(null)
+  const asked = selected === null || selected === picked ? undefined : view.spans[selected]
+  const setSelected = (span: number | null) => {
+    setPicked(span)
+    ui.getState().selectRequest(span === null ? null : { span, log })
+  }
+  const [closed, setClosed] = useState<ReadonlySet<number>>(new Set())
+  const folded = useMemo(() => {
+    const above = asked ? ancestorsOf(view, asked).map(({ id }) => id) : []
+    return new Set([...closed].filter((id) => !above.includes(id)))
+  }, [closed, asked, view])
   const rowHeight = useRowHeight()
-  const [text, setText] = useState('')
+  const text = useUi((state) => state.traceFilter)
   const [beside, setBeside] = useState<Span | null>(null)
   const zoomed = useUi((state) => state.range)
   const {
@@ -60,20 +67,18 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
   } = useShown(view, { text, zoomed, folded }, moment)
   const at = selected === null ? -1 : places.findIndex((place) => lines.spans[place]!.id === selected)
   const span = at < 0 ? null : lines.spans[places[at]!]!
-  const root = span === null ? null : rootOf(view, span)
+  const root = span === null ? null : (ancestorsOf(view, span)[0] ?? span)
   const path = useMemo(() => (root === null ? [] : criticalPath(root, now)), [root, view.version, now])
   const rowsBetween = (begin: number, end: number) => places.slice(begin, end).map((place) => rowAt(lines, place, look))
   const { times, onView } = useTimes(root, now, (first, last) => rowsBetween(first, last + 1))
 
-  const fold = useCallback(
-    (span: number) =>
-      setFolded((before) => {
-        const next = new Set(before)
-        if (!next.delete(span)) next.add(span)
-        return next
-      }),
-    [],
-  )
+  const fold = (span: number) => {
+    const next = new Set(folded)
+    if (!next.delete(span)) next.add(span)
+    setClosed(next)
+    setPicked(selected)
+  }
+  const rootBefore = (index: number) => places.findLastIndex((place, i) => i <= index && lines.depth[place] === 0)
   const onPress = (index: number, x: number) => {
     const { span, depth, hasMore } = rowAt(lines, places[index]!, look)
     if (hasMore && isOnFold(x, depth)) fold(span.id)
@@ -86,81 +91,93 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
     event.preventDefault()
   }
   return (
-    <div className={styles.panel}>
-      <FilterField text={text} error={error} failed={failed} waiting={waiting} onChange={setText} />
-      <Axis times={times} />
-      {places.length === 0 &&
-        (text.trim() !== '' || zoomed !== null ? (
-          <EmptyState icon={<ChartNoAxesGantt />} title="No results">
-            {text.trim() === ''
-              ? 'No request was open in the part of the run that the time bar shows.'
-              : 'Clear the filter above.'}
-          </EmptyState>
-        ) : (
-          <EmptyState icon={<ChartNoAxesGantt />} title="No requests yet">
-            Each request appears here as a bar that grows while it waits.
-          </EmptyState>
-        ))}
-      <div className={styles.list} hidden={places.length === 0}>
-        <Background times={times} faults={known.faults} now={now} />
-        <VirtualList
-          label="Requests, each above those that it caused"
-          role="tree"
-          items={places}
-          height={() => rowHeight}
-          layout={String(rowHeight)}
-          recycled={rowHeight}
-          onPress={onPress}
-          follow={moment.live && selected === null}
-          reveal={at}
-          onView={onView}
-          onKey={onKey}
-          {...(span === null ? {} : { activeId: rowId(span.id) })}
-          row={(place, index) => {
-            const { span, depth, hasMore, isOpen } = rowAt(lines, place, look)
-            return (
-              <TraceRow
-                id={span.id}
-                depth={depth}
-                hasMore={hasMore}
-                isOpen={isOpen}
-                isMessage={span.kind === 'message'}
-                from={span.from}
-                to={span.to}
-                what={whatText(span)}
-                result={resultWord(span, now)}
-                meaning={meaningAt(span, now)}
-                took={tookText(span, now)}
-                position={index + 1}
-                size={places.length}
-                isSelected={span.id === selected}
-              />
-            )
-          }}
-          over={(begin, end) => (
-            <BarsLayer rows={rowsBetween(begin, end)} rowHeight={rowHeight} now={now} path={path} times={times} />
-          )}
-        />
+    <div className={styles.frame}>
+      <div className={styles.panel}>
+        <div className={styles.traces}>
+          <FilterField
+            text={text}
+            error={error}
+            failed={failed}
+            waiting={waiting}
+            onChange={ui.getState().filterTraces}
+          />
+          <Axis times={times} />
+          {places.length === 0 &&
+            (text.trim() !== '' || zoomed !== null ? (
+              <EmptyState icon={<ChartNoAxesGantt />} title="No results">
+                {text.trim() === ''
+                  ? 'No request was open in the part of the run that the time bar shows.'
+                  : 'Clear the filter above.'}
+              </EmptyState>
+            ) : (
+              <EmptyState icon={<ChartNoAxesGantt />} title="No requests yet">
+                Each request appears here as a bar that grows while it waits.
+              </EmptyState>
+            ))}
+          <div className={styles.list} hidden={places.length === 0}>
+            <Background times={times} faults={known.faults} now={now} />
+            <VirtualList
+              label="Requests, each above those that it caused"
+              role="tree"
+              items={places}
+              height={() => rowHeight}
+              layout={String(rowHeight)}
+              recycled={rowHeight}
+              onPress={onPress}
+              follow={moment.live && selected === null}
+              anchor={rootBefore(places.length - 1)}
+              reveal={at}
+              revealFrom={asked ? rootBefore(at) : -1}
+              onView={onView}
+              onKey={onKey}
+              {...(span === null ? {} : { activeId: rowId(span.id) })}
+              row={(place, index) => {
+                const { span, depth, hasMore, isOpen } = rowAt(lines, place, look)
+                return (
+                  <TraceRow
+                    id={span.id}
+                    depth={depth}
+                    hasMore={hasMore}
+                    isOpen={isOpen}
+                    isMessage={span.kind === 'message'}
+                    from={span.from}
+                    to={span.to}
+                    what={whatText(span)}
+                    result={resultWord(span, now)}
+                    meaning={meaningAt(span, now)}
+                    took={tookText(span, now)}
+                    position={index + 1}
+                    size={places.length}
+                    isSelected={span.id === selected}
+                  />
+                )
+              }}
+              over={(begin, end) => (
+                <BarsLayer rows={rowsBetween(begin, end)} rowHeight={rowHeight} now={now} path={path} times={times} />
+              )}
+            />
+          </div>
+        </div>
+        {root !== null && (
+          <Details
+            span={span!}
+            root={root}
+            log={log}
+            beside={beside}
+            known={known}
+            events={moment.events}
+            onCompare={setBeside}
+            onClose={() => setSelected(null)}
+          />
+        )}
       </div>
-      {root !== null && (
-        <Details
-          span={span!}
-          root={root}
-          log={log}
-          beside={beside}
-          known={known}
-          events={moment.events}
-          onCompare={setBeside}
-        />
-      )}
     </div>
   )
 }
 
-function rootOf(view: TracesView, span: Span): Span {
-  let at = span
-  while (at.parent !== null) at = view.spans[at.parent]!
-  return at
+/** Returns the requests that led to this one, the root first. */
+function ancestorsOf(view: TracesView, { parent }: Span): Span[] {
+  return parent === null ? [] : [...ancestorsOf(view, view.spans[parent]!), view.spans[parent]!]
 }
 
 /**
