@@ -16,7 +16,7 @@ import { useMoment, useWholeView } from '../shared-state/moment.ts'
 import { cleared } from '../parts/canvas.ts'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
-import { drawStrip, ROWS, STRIP_COLOURS } from './draw.ts'
+import { drawStrip, STRIP_COLOURS } from './draw.ts'
 import { stripKey } from './keys.ts'
 import { nearby, type Nearby } from './nearby-events.ts'
 import { INSET, pan, timeAt, wholeRun, xOf, zoom } from './scale.ts'
@@ -33,7 +33,7 @@ const NO_FAILURES: readonly Ns[] = []
 export function Strip() {
   const frame = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
-  const { width } = useSize(frame)
+  const { width, height } = useSize(frame)
   const { ui } = useLessonStores()
   const moment = useMoment()
   const chosen = useUi((state) => state.range)
@@ -53,19 +53,19 @@ export function Strip() {
   const [brush, setBrush] = useState<{ from: number; to: number } | null>(null)
 
   useLayoutEffect(() => {
-    const ctx = width === 0 ? null : cleared(canvas.current!, width, ROWS.height)
+    const ctx = width === 0 ? null : cleared(canvas.current!, width, height)
     if (ctx !== null)
       setEach(
         Math.round(
           drawStrip(
             ctx,
-            width,
+            { width, height },
             { timeline: lines, faults: armed, range, end: moment.end, checkFailures: failures, pointOfNoReturn },
             colours,
           ),
         ),
       )
-  }, [width, lines, lines.version, armed, armed.version, range, moment.end, failures, pointOfNoReturn, colours])
+  }, [width, height, lines, lines.version, armed, armed.version, range, moment.end, failures, pointOfNoReturn, colours])
 
   // React's wheel listeners are passive, so they could not stop the page from scrolling while the strip zooms.
   useEffect(() => {
@@ -147,7 +147,7 @@ export function Strip() {
         if (stripKey(event, { ui: ui.getState(), moment, range, timeline: lines })) event.preventDefault()
       }}
     >
-      <canvas ref={canvas} className={styles.canvas} style={{ width, height: ROWS.height }} aria-hidden="true" />
+      <canvas ref={canvas} className={styles.canvas} style={{ width, height }} aria-hidden="true" />
       {inPast && cursorX < width && (
         <div className={styles.veil}>
           <i style={{ transform: `translateX(${Math.max(0, cursorX)}px)` }} />

@@ -1,4 +1,4 @@
-import { Link2, Maximize2, ZoomIn, ZoomOut } from 'lucide-react'
+import { Link2, UnfoldHorizontal, ZoomIn, ZoomOut } from 'lucide-react'
 import { memo } from 'react'
 import { canShare, endOf, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
 import { useCommand } from '../../commands/LessonCommands.tsx'
@@ -17,7 +17,7 @@ export function TimeBar() {
   const moment = useMoment()
   const hasSeed = useIsIntroduced('seed')
   return (
-    <section className={styles.bar} aria-label="Virtual time">
+    <section className={styles.bar} aria-label="Virtual time" data-past={moment.live ? undefined : true}>
       <Transport live={moment.live} isOfCheck={moment.source.kind === 'check'} />
       <Clock moment={moment} />
       <Strip />
@@ -74,7 +74,7 @@ const ZoomButtons = memo(function ZoomButtons({ none }: { none: boolean }) {
         isDisabled={chosen === null}
         onPress={() => ui.getState().setRange(null)}
       >
-        <Maximize2 aria-hidden />
+        <UnfoldHorizontal aria-hidden />
       </IconButton>
     </div>
   )

@@ -1,4 +1,4 @@
-import { ChevronLeft, ChevronRight, Pause, Play, StepForward } from 'lucide-react'
+import { ChevronLeft, ChevronRight, Pause, Play, RedoDot } from 'lucide-react'
 import type { Pace } from '../../../../contract/commands.ts'
 import { memo } from 'react'
 import { useLessonStores, useRun, useStarting, type Speed } from '../../../stores/index.ts'
@@ -12,7 +12,7 @@ const SPEEDS: readonly { title: string; name: string; speed: Speed }[] = [
   { title: 'max', name: 'As fast as possible', speed: { mode: 'max' } },
 ]
 
-/** Run or pause, a single step, and the speed. If the speed is changed during a pause, the run continues with it. */
+/** Play or pause, a single step, and the speed. If the speed is changed during a pause, the run continues with it. */
 export const Transport = memo(function Transport({ live, isOfCheck }: { live: boolean; isOfCheck: boolean }) {
   const stores = useLessonStores()
   const { run, ui } = stores
@@ -45,19 +45,19 @@ export const Transport = memo(function Transport({ live, isOfCheck }: { live: bo
   return (
     <div className={styles.transport}>
       <IconButton
-        label={running ? 'Pause' : going ? 'Continue' : 'Run'}
+        label={running ? 'Pause' : going ? 'Continue' : 'Play'}
         variant="secondary"
         isDisabled={starting}
         onPress={play}
       >
-        {running ? <Pause aria-hidden /> : <Play aria-hidden />}
+        {running ? <Pause fill="currentColor" aria-hidden /> : <Play fill="currentColor" aria-hidden />}
       </IconButton>
       <IconButton
         label="Step"
         isDisabled={status !== 'paused' || !(live || canGoOn)}
         onPress={() => run.getState().step()}
       >
-        <StepForward aria-hidden />
+        <RedoDot aria-hidden />
       </IconButton>
       {events}
       <div role="group" aria-label="Speed" className={styles.speeds}>

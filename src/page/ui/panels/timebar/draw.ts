@@ -14,8 +14,28 @@ import {
 import { drawLoad } from './draw-lanes.ts'
 import { INSET, ticks, xOf } from './scale.ts'
 
-/** The strip's rows from top to bottom, in CSS pixels. */
-export const ROWS = { faults: 3, faultHeight: 9, traffic: 15, trafficHeight: 20, marks: 43, axis: 59, height: 62 }
+/** The strip's rows from top to bottom, in CSS pixels. `axis` is the baseline of the times. */
+interface Rows {
+  faults: number
+  traffic: number
+  trafficHeight: number
+  marks: number
+  axis: number
+}
+const FAULT_HEIGHT = 9
+
+/** In a lower strip, the requests and the errors give up room. Marks and words keep their size. */
+function rowsFor(height: number): Rows {
+  const spare = Math.max(0, Math.min(1, (height - 38) / 24))
+  const [faults, traffic] = [Math.round(3 * spare), 10 + Math.round(5 * spare)]
+  return {
+    faults,
+    traffic,
+    trafficHeight: 8 + Math.round(12 * spare),
+    marks: height - 17 - Math.round(2 * spare),
+    axis: height - 1,
+  }
+}
 
 /** The custom properties with the strip's colours. */
 export const STRIP_COLOURS = {
@@ -47,23 +67,27 @@ interface StripModel {
   pointOfNoReturn: Ns | null
 }
 
+type Scene = StripModel & { rows: Rows }
+
 /**
  * Draws the whole strip except the cursor. 50,000 events take about 2 ms, because only one of many that share a few
  * pixels is drawn. Returns the number of requests for each drawn one.
  */
 export function drawStrip(
   ctx: CanvasRenderingContext2D,
-  width: number,
-  model: StripModel,
+  { width, height }: { width: number; height: number },
+  shown: StripModel,
   colours: StripColours,
 ): number {
+  const rows = rowsFor(height)
+  const model = { ...shown, rows }
   drawAxis(ctx, width, model, colours)
   drawDowntime(ctx, width, model, colours)
   drawBlocked(ctx, width, model, colours)
   const each = drawLoad(
     ctx,
     model.timeline.load,
-    { top: ROWS.traffic, height: ROWS.trafficHeight, width, range: model.range, end: model.end },
+    { top: rows.traffic, height: rows.trafficHeight, width, range: model.range, end: model.end },
     colours,
   )
   drawErrors(ctx, width, model, colours)
@@ -76,7 +100,7 @@ export function drawStrip(
 function drawAxis(
   ctx: CanvasRenderingContext2D,
   width: number,
-  { range, end }: StripModel,
+  { range, end, rows }: Scene,
   colours: StripColours,
 ): void {
   const { step, at } = ticks(range, Math.max(2, width / 110))
@@ -85,13 +109,13 @@ function drawAxis(
   for (const t of at) {
     const x = Math.round(xOf(t, range, width)) + 0.5
     ctx.fillStyle = colours.line
-    ctx.fillRect(x - 0.5, ROWS.traffic - 12, 1, ROWS.axis - ROWS.traffic + 3)
+    ctx.fillRect(x - 0.5, rows.faults, 1, rows.axis - rows.faults - 8)
     ctx.fillStyle = t > end ? colours.line : colours.faint
     const text = tickText(t, step)
     // A digit that is ten pixels high is 6 wide. Measuring the text would cost more than drawing the rest of the strip.
-    if (x + text.length * 6 + 6 < width) ctx.fillText(text, x + 3, ROWS.axis + 2)
+    if (x + text.length * 6 + 6 < width) ctx.fillText(text, x + 3, rows.axis)
   }
-  const base = ROWS.traffic + ROWS.trafficHeight
+  const base = rows.traffic + rows.trafficHeight
   ctx.fillStyle = colours.line
   ctx.fillRect(0, base, width, 1)
   const until = Math.max(0, Math.min(width, xOf(end, range, width)))
@@ -115,38 +139,39 @@ const COLUMN = 3
 function drawErrors(
   ctx: CanvasRenderingContext2D,
   width: number,
-  { timeline, range }: StripModel,
+  { timeline, range, rows }: Scene,
   colours: StripColours,
 ): void {
   const columns = Math.max(1, Math.floor((width - 2 * INSET) / COLUMN))
   const errors = bucketed(timeline.rows.error, range, columns)
   let most = 4
   for (let i = 0; i < columns; i++) most = Math.max(most, errors[i]!)
-  const y = ROWS.traffic + ROWS.trafficHeight + 1
+  const y = rows.traffic + rows.trafficHeight + 1
   ctx.fillStyle = colours.failed
   for (let i = 0; i < columns; i++) {
     // The square root keeps a single error visible beside a burst of hundreds.
-    if (errors[i]! > 0) ctx.fillRect(INSET + i * COLUMN, y, COLUMN - 1, Math.max(3, Math.sqrt(errors[i]! / most) * 7))
+    if (errors[i]! > 0)
+      ctx.fillRect(INSET + i * COLUMN, y, COLUMN - 1, Math.max(3, Math.sqrt(errors[i]! / most) * (rows.marks - y)))
   }
 }
 
 function drawFaults(
   ctx: CanvasRenderingContext2D,
   width: number,
-  { faults, range, end }: StripModel,
+  { faults, range, end, rows }: Scene,
   colours: StripColours,
 ): void {
   ctx.font = `500 9px ${colours.font}`
   ctx.textBaseline = 'middle'
   const lanes = lanesOf(faults.all)
   const count = Math.max(1, ...lanes.map((lane) => lane + 1))
-  const height = Math.max(2, Math.floor((ROWS.faultHeight - (count - 1)) / count))
+  const height = Math.max(2, Math.floor((FAULT_HEIGHT - (count - 1)) / count))
   faults.all.forEach((fault, i) => {
     const from = xOf(fault.armedAt, range, width)
     const to = xOf(fault.clearedAt ?? end, range, width)
     if (to < 0 || from > width) return
     const x = Math.max(0, from)
-    const y = ROWS.faults + lanes[i]! * (height + 1)
+    const y = rows.faults + lanes[i]! * (height + 1)
     const w = Math.max(3, Math.min(width, to) - x)
     ctx.fillStyle = colours.injectedSoft
     ctx.fillRect(x, y, w, height)
@@ -199,7 +224,7 @@ export function hatch(ctx: CanvasRenderingContext2D, x: number, y: number, w: nu
 function drawDowntime(
   ctx: CanvasRenderingContext2D,
   width: number,
-  { timeline, range, end }: StripModel,
+  { timeline, range, end, rows }: Scene,
   colours: StripColours,
 ): void {
   ctx.fillStyle = colours.failed
@@ -208,7 +233,7 @@ function drawDowntime(
       if (span.up) continue
       const from = Math.max(0, xOf(span.from, range, width))
       const to = Math.min(width, xOf(span.to ?? end, range, width))
-      if (to > from) ctx.fillRect(from, ROWS.marks + 3.5, to - from, 1.5)
+      if (to > from) ctx.fillRect(from, rows.marks + 3.5, to - from, 1.5)
     }
   }
 }
@@ -222,10 +247,10 @@ const BLOCKED = 'loop blocked'
 function drawBlocked(
   ctx: CanvasRenderingContext2D,
   width: number,
-  { timeline, range }: StripModel,
+  { timeline, range, rows }: Scene,
   colours: StripColours,
 ): void {
-  const y = ROWS.marks
+  const y = rows.marks
   ctx.font = `500 9px ${colours.font}`
   ctx.textBaseline = 'middle'
   const wordWidth = timeline.blocked.size === 0 ? 0 : ctx.measureText(BLOCKED).width
@@ -268,9 +293,9 @@ function bar(
   ctx.fillRect(x + w - 1.5, y, 1.5, 9)
 }
 
-function drawMarks(ctx: CanvasRenderingContext2D, width: number, model: StripModel, colours: StripColours): void {
+function drawMarks(ctx: CanvasRenderingContext2D, width: number, model: Scene, colours: StripColours): void {
   const { rows } = model.timeline
-  const y = ROWS.marks
+  const y = model.rows.marks
   const row = (marks: MarkRow, colour: string, shape: (x: number) => void) => {
     ctx.fillStyle = colour
     const columns = bucketed(marks, model.range, Math.max(1, Math.floor((width - 2 * INSET) / 2)))
@@ -345,14 +370,14 @@ function drawMarks(ctx: CanvasRenderingContext2D, width: number, model: StripMod
 function drawPointOfNoReturn(
   ctx: CanvasRenderingContext2D,
   width: number,
-  { pointOfNoReturn, range }: StripModel,
+  { pointOfNoReturn, range, rows }: Scene,
   colours: StripColours,
 ): void {
   if (pointOfNoReturn === null) return
   const x = Math.round(xOf(pointOfNoReturn, range, width))
   if (x < 0 || x > width) return
   ctx.fillStyle = colours.traffic
-  ctx.fillRect(x - 1, 2, 2, ROWS.marks + 6)
+  ctx.fillRect(x - 1, 2, 2, rows.marks + 6)
   ctx.beginPath()
   for (const [px, py] of [
     [0, 2],
