@@ -2,7 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { MS, SECOND } from '../../../../src/lib/time.ts'
 import { faults, functions, linkId, timeline, topology, type Leg } from '../../../../src/views/reducers/index.ts'
-import { place, type Placement } from '../../../../src/page/ui/panels/map/layout.ts'
+import { place } from '../../../../src/page/ui/panels/map/layout.ts'
+import type { Placement } from '../../../../src/page/ui/panels/map/placement.ts'
 import { CLIENT, linkText, picture, runsModels } from '../../../../src/page/ui/panels/map/map-content.ts'
 import { wordsOf } from '../../../../src/page/ui/panels/shared-state/process-states.ts'
 import { cornersOf, pointAt, smooth } from '../../../../src/page/ui/panels/map/curves.ts'
@@ -61,6 +62,14 @@ describe('picture', () => {
       'tracking-1 payments',
       'tracking-2 payments',
     ])
+  })
+
+  it('[U11] expects Prometheus to scrape its targets', () => {
+    const [orders, payments] = lab.services as [(typeof lab.services)[0], (typeof lab.services)[0]]
+    const prometheus = { targets: [{ host: 'orders' }], discoveries: [], alertmanagers: [] } as never
+    const services = [orders, { ...payments, name: 'prometheus', broker: 'prometheus' as const, prometheus }]
+    const { links } = picture({ ...lab, services }, topology.create(), faults.create(), 0)
+    expect(links.map(({ id }) => id)).toEqual([linkId(CLIENT, 'orders'), linkId('prometheus', 'orders')])
   })
 
   it('[Q7] expects calls to a function and from it, as to any service, and shows what its environments do', async () => {
@@ -214,16 +223,16 @@ describe('place', () => {
   const graph = { nodes: look(script()).nodes, edges: look(script()).links }
 
   it('goes from left to right, within the room', () => {
-    const { boxes, width, direction, scale } = place(graph, { width: 390, height: 260 })
-    expect(direction).toBe('LR')
-    expect(width * scale).toBeLessThanOrEqual(390)
+    const { boxes, width, layers, scale } = place(graph, { width: 430, height: 260 })
+    expect(layers?.direction).toBe('LR')
+    expect(width * scale).toBeLessThanOrEqual(430)
     expect(boxes.get(CLIENT)!.x).toBeLessThan(boxes.get('orders')!.x)
     expect(boxes.get('orders')!.x).toBeLessThan(boxes.get('payments')!.x)
   })
 
   it('goes down where it is narrow', () => {
-    const { boxes, direction } = place(graph, { width: 220, height: 500 })
-    expect(direction).toBe('TB')
+    const { boxes, layers } = place(graph, { width: 220, height: 500 })
+    expect(layers?.direction).toBe('TB')
     expect(boxes.get(CLIENT)!.y).toBeLessThan(boxes.get('payments')!.y)
   })
 
@@ -236,10 +245,19 @@ describe('place', () => {
     expect(pointAt(route, 0.5).x).toBeCloseTo(route.label.x - 3.5)
   })
 
-  it('is drawn smaller where it does not fit, but never too small to read', () => {
-    expect(place(graph, { width: 800, height: 400 }).scale).toBe(1)
-    expect(place(graph, { width: 380, height: 200 }).scale).toBeLessThan(1)
-    expect(place(graph, { width: 100, height: 100 }).scale).toBeGreaterThan(0.7)
+  it('[U32] makes its boxes smaller, and scales its text down only as a last resort', () => {
+    const drawnIn = (width: number, height: number) => {
+      const drawn = place(graph, { width, height })
+      expect(drawn.width * drawn.scale).toBeLessThanOrEqual(width)
+      expect(drawn.height * drawn.scale).toBeLessThanOrEqual(height)
+      return `${drawn.density}${drawn.scale < 1 ? ', scaled' : ''}`
+    }
+    expect([drawnIn(800, 400), drawnIn(230, 120), drawnIn(100, 110), drawnIn(60, 60)]).toEqual([
+      'full',
+      'compact',
+      'tiny',
+      'tiny, scaled',
+    ])
   })
 })
 
@@ -265,7 +283,7 @@ describe('the ways of calls', () => {
       upright,
     }))
   const placed = ({ nodes, edges, upright }: typeof graphs extends fc.Arbitrary<infer G> ? G : never) =>
-    place({ nodes, edges }, upright ? { width: 150, height: 3000 } : { width: 3000, height: 400 })
+    place({ nodes, edges }, upright ? { width: 600, height: 3000 } : { width: 3000, height: 1000 })
   const covers = (box: { x: number; y: number; width: number; height: number }, x: number, y: number, margin = 0) =>
     Math.abs(x - box.x) < box.width / 2 + margin && Math.abs(y - box.y) < box.height / 2 + margin
   const hitsOf = (
@@ -296,7 +314,8 @@ describe('the ways of calls', () => {
         const drawn = placed(graph)
         expect(
           hitsOf(drawn, (box, { label, words }) => {
-            const [width, height] = words === 'right' ? [66, 40] : [60, 50]
+            if (words === 'hidden') return false
+            const [width, height] = words === 'right' ? [66, 40] : words === 'on' ? [66, 30] : [60, 50]
             const middle = {
               x: words === 'right' ? label.x + 42 : label.x,
               y: words === 'below' ? label.y + 27 : label.y,
@@ -315,8 +334,7 @@ describe('the ways of calls', () => {
   it("pass through no other link's label where calls lead on", () => {
     const crossings = (graph: Parameters<typeof placed>[0]) => {
       const edges = graph.edges.filter(({ from, to }) => names.indexOf(from) < names.indexOf(to))
-      const { routes, direction } = place({ nodes: graph.nodes, edges }, { width: 400, height: 400 })
-      if (direction === 'TB') return []
+      const { routes } = place({ nodes: graph.nodes, edges }, { width: 3000, height: 3000 })
       return [...routes].flatMap(([id, { steps }]) =>
         [...routes]
           .filter(
@@ -369,6 +387,21 @@ describe('the ways of calls', () => {
       // A new run has no calls yet, but the boxes keep their places.
       expect(place({ nodes, edges: edges.slice(0, 3) }, room).boxes).toBe(first.boxes)
     }
+  })
+
+  it('[U11] move no service and pass behind none, however small the room is', () => {
+    const rooms = fc.record({ width: fc.integer({ min: 150, max: 500 }), height: fc.integer({ min: 90, max: 300 }) })
+    fc.assert(
+      fc.property(graphs, rooms, fc.nat(6), ({ nodes, edges }, room, known) => {
+        const place = steadyPlaces()
+        const first = place({ nodes, edges: edges.slice(0, known) }, room)
+        const drawn = place({ nodes, edges }, room)
+        expect(drawn.boxes).toBe(first.boxes)
+        expect(drawn.routes.size).toBe(edges.length)
+        expect(hitsOf(drawn, (box, route) => route.steps.some(({ x, y }) => covers(box, x, y, -0.5)))).toEqual([])
+      }),
+      { numRuns: 60, seed: 7 },
+    )
   })
 
   it('pass behind no service that stands where it stood before they came', () => {

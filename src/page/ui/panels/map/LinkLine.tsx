@@ -31,7 +31,7 @@ export const LinkLine = memo(
               : {})}
         />
         <path d={route.arrow} className={styles.arrow} />
-        {link.cut && (
+        {link.cut && words !== 'on' && words !== 'hidden' && (
           <g
             className={styles.cut}
             transform={`translate(${label.x} ${label.y})${words === 'right' ? ' rotate(90)' : ''}`}

@@ -1,5 +1,4 @@
-import { CircleDollarSign, Database, Mailbox, RotateCw, ScrollText, Skull, Square } from 'lucide-react'
-import { useLessonStores } from '../../../stores/index.ts'
+import { Power, RotateCw, Skull } from 'lucide-react'
 import { clockText } from '../../../../views/reducers/index.ts'
 import { Button } from '../../design/index.ts'
 import { useLabActions } from '../shared-state/commands.ts'
@@ -7,13 +6,13 @@ import type { LabStatus } from '../shared-state/moment.ts'
 import { crashesOf, STATE_WORDS } from '../shared-state/process-states.ts'
 import { ArmedFaults } from './ArmedFaults.tsx'
 import { fleetStory } from './Fleet.tsx'
-import { hasMessages, isDatabase, type MapNode } from './map-content.ts'
+import type { MapNode } from './map-content.ts'
+import { NodeViews } from './NodeViews.tsx'
 import styles from './ServiceMap.module.css'
 
 /** The actions on a service, and the history that explains its state. */
 export default function NodeActions({ node, status, onDone }: { node: MapNode; status: LabStatus; onDone(): void }) {
   const actions = useLabActions()
-  const { ui } = useLessonStores()
   const up = node.state !== 'stopped' && node.state !== 'crashed' && node.state !== 'waiting'
   const act = (action: (process: string) => void) => () => {
     action(node.id)
@@ -28,13 +27,14 @@ export default function NodeActions({ node, status, onDone }: { node: MapNode; s
       <p className={styles.popoverText}>{storyOf(node)}</p>
       {node.fleet && <p className={styles.popoverText}>{`Its environments: ${fleetStory(node.fleet)}.`}</p>}
       {node.lastError !== '' && <p className={styles.popoverText}>Last error: {node.lastError}</p>}
+      <NodeViews node={node} onDone={onDone} />
       <ArmedFaults faults={node.faults} status={status} onDone={onDone} />
       {status.why !== '' && <p className={styles.why}>{status.why}</p>}
-      <div className={styles.breakages} role="group" aria-label={`Act on ${node.title}`}>
+      <div className={styles.buttons} role="group" aria-label={`Act on ${node.title}`}>
         <Button size="sm" icon={<RotateCw aria-hidden />} isDisabled={!status.canAct} onPress={act(actions.restart)}>
           {node.state === 'waiting' ? 'Start' : 'Restart'}
         </Button>
-        <Button size="sm" icon={<Square aria-hidden />} isDisabled={!status.canAct || !up} onPress={act(actions.stop)}>
+        <Button size="sm" icon={<Power aria-hidden />} isDisabled={!status.canAct || !up} onPress={act(actions.stop)}>
           Stop
         </Button>
         <Button
@@ -45,52 +45,6 @@ export default function NodeActions({ node, status, onDone }: { node: MapNode; s
           onPress={act(actions.crash)}
         >
           Crash
-        </Button>
-        {hasMessages(node) && (
-          <Button
-            size="sm"
-            icon={<Mailbox aria-hidden />}
-            onPress={() => {
-              ui.getState().showPanel('bus')
-              onDone()
-            }}
-          >
-            Bus
-          </Button>
-        )}
-        {isDatabase(node) && (
-          <Button
-            size="sm"
-            icon={<Database aria-hidden />}
-            onPress={() => {
-              ui.getState().showPanel('database')
-              onDone()
-            }}
-          >
-            Database
-          </Button>
-        )}
-        {node.fleet && (
-          <Button
-            size="sm"
-            icon={<CircleDollarSign aria-hidden />}
-            onPress={() => {
-              ui.getState().showPanel('cost')
-              onDone()
-            }}
-          >
-            Cost
-          </Button>
-        )}
-        <Button
-          size="sm"
-          icon={<ScrollText aria-hidden />}
-          onPress={() => {
-            ui.getState().showLogs(node.id)
-            onDone()
-          }}
-        >
-          Logs
         </Button>
       </div>
     </div>

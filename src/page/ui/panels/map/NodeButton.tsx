@@ -28,7 +28,12 @@ export const NodeButton = memo(
     const close = useCallback(() => setOpen(false), [])
     if (node.outsider && node.id !== CLIENT) {
       return (
-        <div className={styles.outside} style={styleOf(box)} title={`${node.title}, outside the lab`}>
+        <div
+          className={styles.outside}
+          style={styleOf(box)}
+          title={`${node.title}, outside the lab`}
+          data-testid="map-node"
+        >
           <Globe aria-hidden />
           <span>{node.title}</span>
         </div>
@@ -40,6 +45,7 @@ export const NodeButton = memo(
           type="button"
           className={styles.you}
           style={styleOf(box)}
+          data-testid="map-node"
           aria-label="You: send a request"
           onClick={() => ui.getState().showPanel('requests')}
         >
@@ -58,6 +64,8 @@ export const NodeButton = memo(
           ref={button}
           type="button"
           aria-expanded={isOpen}
+          data-testid="map-node"
+          title={`${node.title}: ${fleet ? fleetText(fleet) : word}`}
           className={classes(
             styles.node,
             node.broker !== '' && !node.fleet && styles.broker,
@@ -82,14 +90,8 @@ export const NodeButton = memo(
             )}
           >
             {meaning !== null && !fleet && <Mark meaning={meaning} />}
-            {fleet ? (
-              <>
-                <span className="visually-hidden">{word}, </span>
-                {fleetText(fleet)}
-              </>
-            ) : (
-              word
-            )}
+            {fleet && <span className="visually-hidden">{word}, </span>}
+            <span className={styles.word}>{fleet ? fleetText(fleet) : word}</span>
             {process && process.generation > 1 && node.blocked === '' && (
               <span className={styles.generation} title={`Started ${process.generation} times${crashesOf(process)}`}>
                 {'\u21bb'}

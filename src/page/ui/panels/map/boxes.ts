@@ -1,40 +1,81 @@
 import type { Direction } from './curves.ts'
-
-/** Sizes in CSS pixels. A caller from outside the lab is drawn smaller than a service. */
-const SERVICE = { width: 94, height: 54 }
-const OUTSIDER = { width: 44, height: 54 }
-/** With a line for its environments. */
-const FUNCTION = { width: 126, height: 62 }
+import type { Size } from './geometry.ts'
 
 /**
- * The space for a link's label. In a drawing from left to right, the label is above and below its line. From top to
- * bottom, it is to the right of its line, so half of the width stays empty.
+ * How much a box shows. `full`: name and state, with room to spare. `compact`: the same in less room. `tiny`: one line,
+ * with the state as a mark. No density has text smaller than 11 px.
  */
-export const LABEL = { LR: { width: 64, height: 56 }, TB: { width: 136, height: 44 } }
-export const LOOP_LABEL = { LR: { width: 64, height: 66 }, TB: { width: 110, height: 40 } }
+export type Density = 'full' | 'compact' | 'tiny'
 
-export interface Box {
+/** `x` and `y` are its centre. */
+export interface Box extends Size {
   id: string
   x: number
   y: number
-  width: number
-  height: number
+}
+export interface Edge {
+  id: string
+  from: string
+  to: string
 }
 export interface Graph {
   nodes: readonly { id: string; title: string; outsider: boolean; broker?: string; fleet?: object | null }[]
-  edges: readonly { id: string; from: string; to: string }[]
+  edges: readonly Edge[]
 }
 
-/** Widths of a letter in bold, and of everything beside the name: the box's padding, a broker's icon. */
-const LETTER = 7.4
-const BESIDE = { outsider: 8, service: 26, broker: 44 }
+/** The font size of a name, which must match the style sheet. */
+export const NAME_PX: Record<Density, number> = { full: 13, compact: 12, tiny: 11 }
 
-/** A long name makes its box wider, up to a limit. */
-export function sizeOf({ title, outsider, broker = '', fleet = null }: Graph['nodes'][number]) {
-  const { width, height } = outsider ? OUTSIDER : fleet ? FUNCTION : SERVICE
-  const wide = title.length * LETTER + BESIDE[outsider ? 'outsider' : broker === '' && !fleet ? 'service' : 'broker']
-  return { width: Math.max(width, Math.min(170, Math.ceil(wide))), height }
+type Kind = 'outsider' | 'service' | 'server' | 'function'
+/** The smallest box of each kind, and the width of all that is beside its name: padding, an icon, a mark. */
+const BOXES: Record<Density, Record<Kind, [width: number, height: number, beside: number]>> = {
+  full: { outsider: [40, 44, 6], service: [94, 50, 24], server: [94, 56, 40], function: [126, 60, 40] },
+  compact: { outsider: [32, 34, 4], service: [84, 36, 16], server: [84, 36, 32], function: [104, 44, 32] },
+  tiny: { outsider: [28, 24, 4], service: [40, 24, 24], server: [40, 24, 24], function: [40, 24, 24] },
 }
+/** A longer name ends in an ellipsis. */
+const WIDEST = 170
+
+export function sizeOf({ title, outsider, broker = '', fleet = null }: Graph['nodes'][number], density: Density): Size {
+  const kind = outsider ? 'outsider' : fleet ? 'function' : broker === '' ? 'service' : 'server'
+  const [width, height, beside] = BOXES[density][kind]
+  return { width: Math.max(width, Math.min(WIDEST, Math.ceil(emsOf(title) * NAME_PX[density] + beside))), height }
+}
+
+/** Estimates the width of a name in bold, because the map is laid out before its font has loaded. */
+function emsOf(name: string): number {
+  const widthOf = (letter: string) =>
+    /[ijl.]/.test(letter)
+      ? 0.29
+      : /[frt-]/.test(letter)
+        ? 0.44
+        : /[mwMW]/.test(letter)
+          ? 0.94
+          : letter < 'a'
+            ? 0.72
+            : 0.62
+  return name.split('').reduce((sum, letter) => sum + widthOf(letter), 0)
+}
+
+/** How links are labelled: beside their line, or in two short lines on it. */
+export type Labels = 'beside' | 'on'
+
+export const LABEL_ON_LINE: Size = { width: 68, height: 30 }
+
+/**
+ * Returns the space for a link's label. In a drawing from left to right, a label beside its line is above and below it.
+ * From top to bottom, it is to the right of its line, so half of the width stays empty.
+ */
+export function labelSize(labels: Labels, direction: Direction): Size {
+  if (labels === 'on') return LABEL_ON_LINE
+  return direction === 'LR' ? { width: 64, height: 56 } : { width: 136, height: 44 }
+}
+
+export const LOOP_LABEL = { LR: { width: 64, height: 66 }, TB: { width: 110, height: 40 } }
+
+type Area = Omit<Box, 'id'>
+export const overlap = (a: Area, b: Area): boolean =>
+  Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2
 
 /** Returns the position and extent of each layer in the drawing's direction, in order. */
 export function layersOf(boxes: ReadonlyMap<string, Box>, direction: Direction): { middle: number; half: number }[] {

@@ -1,7 +1,5 @@
-export interface Point {
-  x: number
-  y: number
-}
+import { distance, toward, type Point } from './geometry.ts'
+
 interface Cubic {
   start: Point
   control1: Point
@@ -18,8 +16,11 @@ export interface Route {
   /** The position of the label, and its distance along the route, in pixels. */
   label: Point
   labelAt: number
-  /** Where the label's text is: above and below a horizontal line, to the right of a vertical one, or below a loop. */
-  words: 'around' | 'right' | 'below'
+  /**
+   * Where the label's text is: above and below a horizontal line, to the right of a vertical one, below a loop, on the
+   * line, or hidden for lack of room.
+   */
+  words: 'around' | 'right' | 'below' | 'on' | 'hidden'
   /** Points along the route, with their distance from its start. */
   steps: readonly (Point & { at: number })[]
 }
@@ -50,6 +51,27 @@ function bend(start: Point, end: Point, direction: Direction): Cubic {
   return { start, control1: { x: start.x, y }, control2: { x: end.x, y }, end }
 }
 
+const line = (a: Point, b: Point): Cubic => ({ start: a, control1: a, control2: b, end: b })
+const turn = (a: Point, over: Point, b: Point): Cubic => ({ start: a, control1: over, control2: over, end: b })
+
+/** How long before a corner a route begins to turn. */
+const TURN = 12
+
+/** Returns a route of straight lines through `points`, with rounded corners. Its label is in the middle, and hidden. */
+export function rounded(points: readonly Point[]): Route {
+  const pieces: Cubic[] = []
+  let at = points[0]!
+  for (let i = 1; i < points.length - 1; i++) {
+    const corner = points[i]!
+    const near = (other: Point) => toward(corner, other, Math.min(TURN, distance(corner, other) / 2))
+    const [before, after] = [near(points[i - 1]!), near(points[i + 1]!)]
+    pieces.push(line(at, before), turn(before, corner, after))
+    at = after
+  }
+  const route = routeOf([...pieces, line(at, points.at(-1)!)], at, 'hidden')
+  return { ...route, label: pointAt(route, 0.5), labelAt: route.length / 2 }
+}
+
 /** Half the width of a loop, its depth, and the radius of its corners. */
 const LOOP = { half: 30, depth: 22, corner: 10 }
 const UPRIGHT_LOOP = { half: 17, depth: 24, corner: 12 }
@@ -64,8 +86,6 @@ export function loop(box: { x: number; y: number; width: number; height: number 
   // Computed as a loop below the box. For one on the right, the axes are swapped.
   const place = (along: number, out: number): Point =>
     flat ? { x: box.x - along, y: box.y + box.height / 2 + out } : { x: box.x + box.width / 2 + out, y: box.y + along }
-  const line = (a: Point, b: Point): Cubic => ({ start: a, control1: a, control2: b, end: b })
-  const turn = (a: Point, over: Point, b: Point): Cubic => ({ start: a, control1: over, control2: over, end: b })
   const [out, foot1, foot2] = [place(-half, 0), place(-half, depth - corner), place(-half + corner, depth)]
   const [foot3, foot4, end] = [place(half - corner, depth), place(half, depth - corner), place(half, ARROW)]
   const middle = place(0, depth)
@@ -92,11 +112,11 @@ function routeOf(pieces: readonly Cubic[], label: Point, words: Route['words']):
       steps.push({ ...next, at: before.at + Math.hypot(next.x - before.x, next.y - before.y) })
     }
   }
-  const nearest = steps.reduce((best, step) => (far(step, label) < far(best, label) ? step : best))
+  const nearest = steps.reduce((best, step) => (distance(step, label) < distance(best, label) ? step : best))
   const last = pieces.at(-1)!
   return {
     path: `M ${text(pieces[0]!.start)}${pieces.map((p) => ` C ${text(p.control1)}, ${text(p.control2)}, ${text(p.end)}`).join('')}`,
-    arrow: headAt(last.end, far(last.end, last.control2) > 0 ? last.control2 : last.start),
+    arrow: headAt(last.end, distance(last.end, last.control2) > 0 ? last.control2 : last.start),
     length: steps.at(-1)!.at,
     label,
     labelAt: nearest.at,
@@ -104,8 +124,6 @@ function routeOf(pieces: readonly Cubic[], label: Point, words: Route['words']):
     steps,
   }
 }
-
-const far = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y)
 
 function on({ start, control1, control2, end }: Cubic, s: number): Point {
   const r = 1 - s
@@ -115,7 +133,7 @@ function on({ start, control1, control2, end }: Cubic, s: number): Point {
 }
 
 function headAt(end: Point, from: Point): string {
-  const length = far(end, from) || 1
+  const length = distance(end, from) || 1
   const [dx, dy] = [(end.x - from.x) / length, (end.y - from.y) / length]
   const tip = { x: end.x + dx * (ARROW - 1), y: end.y + dy * (ARROW - 1) }
   const side = (sign: number) => ({ x: end.x - dx - sign * dy * 4, y: end.y - dy + sign * dx * 4 })

@@ -11,7 +11,7 @@ export interface Ends {
 /**
  * Returns the links of a lab before any traffic: from the learner to the services that are called from outside
  * (`asked`: the addresses of the lesson's requests), and from each service to those that it depends on or whose address
- * it is given.
+ * it is given, in its environment or as a target of Prometheus.
  */
 export function expectedLinks(lab: Lab | null, asked: readonly string[] = []): Ends[] {
   const services = lab?.services ?? []
@@ -20,7 +20,7 @@ export function expectedLinks(lab: Lab | null, asked: readonly string[] = []): E
   const calls = services.flatMap((service) =>
     calledBy(service, byName).map((name) => ({ from: service.name, to: name })),
   )
-  const called = new Set(calls.map(({ to }) => to))
+  const called = new Set(calls.filter(({ from }) => !byName.get(from)!.prometheus).map(({ to }) => to))
   const doors = published.filter((s) => !called.has(s.name))
   const entered = new Set([
     ...(doors.length > 0 ? doors : published).map((s) => s.name),
@@ -39,7 +39,12 @@ const runsItsOwn = (service: LabService): boolean => serverOf(service) === undef
 /** Ignore a simulated server's environment, because it contains the server's own addresses. */
 function calledBy(service: LabService, byName: ReadonlyMap<string, LabService>): string[] {
   const named = runsItsOwn(service) ? Object.values(service.environment).flatMap(hostsIn) : []
-  const all = new Set([...service.dependsOn.map((d) => d.service), ...named])
+  const { targets = [], discoveries = [], alertmanagers = [] } = service.prometheus ?? {}
+  const watched = [
+    ...[...targets, ...alertmanagers].map(({ host }) => host),
+    ...discoveries.flatMap(({ names }) => names),
+  ]
+  const all = new Set([...service.dependsOn.map((d) => d.service), ...named, ...watched])
   return [...all].filter((name) => name !== service.name && byName.has(name))
 }
 

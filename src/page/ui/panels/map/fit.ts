@@ -1,9 +1,9 @@
-import { LABEL, layersOf, type Box, type Graph } from './boxes.ts'
-import type { Placement } from './layout.ts'
-import type { Direction, Route } from './curves.ts'
-import { routesOf, type Way } from './link-paths.ts'
+import { labelSize, layersOf, type Box, type Edge } from './boxes.ts'
+import type { Direction } from './curves.ts'
+import type { Size } from './geometry.ts'
+import { routesOf } from './link-paths.ts'
+import { labelArea, type Layers, type Placement, type Way } from './placement.ts'
 
-type Edge = Graph['edges'][number]
 interface Area {
   along: number
   across: number
@@ -19,25 +19,24 @@ const STEP = 4
 const THROUGH_LABEL = 150
 
 /**
- * Adds a link between boxes that stay where they are. `spare`: the free space beside the drawing, in the drawing's own
- * pixels. Returns null if no path is free: between services of one layer, or if boxes and labels fill the space.
+ * Adds a link from layer to layer, between boxes that stay where they are. The drawing is centred in `room`. Returns
+ * null if no lane is free: between services of one layer, or if boxes and labels fill the space.
  */
-export function fitIn(placement: Placement, edge: Edge, spare: number): Placement | null {
-  const { boxes, ways, direction } = placement
-  const way = freeWay(placement, edge, spare)
-  if (way === null) return null
+export function fitIn(placement: Placement, edge: Edge, room: Size): Placement | null {
+  const way = placement.layers && freeWay(placement, placement.layers, edge, room)
+  if (!placement.layers || !way) return null
   const edges = [...placement.edges, edge]
-  const all = new Map([...ways, [edge.id, way]])
+  const layers = { ...placement.layers, ways: new Map([...placement.layers.ways, [edge.id, way]]) }
   const drawn = routesOf(
-    edges.filter(({ id }) => all.has(id)),
-    all,
-    boxes,
-    direction,
+    edges.filter(({ id }) => layers.ways.has(id)),
+    layers,
+    placement.boxes,
   )
-  return { ...placement, edges, ways: all, routes: new Map([...placement.routes, ...drawn]) }
+  return { ...placement, edges, layers, routes: new Map([...placement.routes, ...drawn]) }
 }
 
-function freeWay({ boxes, routes, direction, width, height }: Placement, edge: Edge, spare: number): Way | null {
+function freeWay(placement: Placement, { direction, labels }: Layers, edge: Edge, room: Size): Way | null {
+  const { boxes, routes } = placement
   const [from, to] = [boxes.get(edge.from), boxes.get(edge.to)]
   if (!from || !to) return null
   const turned = turn(direction)
@@ -55,12 +54,13 @@ function freeWay({ boxes, routes, direction, width, height }: Placement, edge: E
     return (layer.middle + layer.half + next.middle - next.half) / 2
   })
   const others = [...routes.values()].map((route) => ({
-    label: labelArea(route, direction),
+    label: turned(labelArea(route) ?? { ...route.label, width: 0, height: 0 }),
     steps: route.steps.map((step) => turned({ ...step, width: 0, height: 0 })),
   }))
-  const { length, breadth } = turned({ x: 0, y: 0, ...LABEL[direction] })
+  const { length, breadth } = turned({ x: 0, y: 0, ...labelSize(labels, direction) })
   const straight = (turned(from).across + turned(to).across) / 2
-  const extent = direction === 'LR' ? height : width
+  const side = direction === 'LR' ? 'height' : 'width'
+  const [extent, spare] = [placement[side], (room[side] - placement[side]) / 2]
 
   let best: { lane: number; gap: number; cost: number } | null = null
   for (let lane = breadth / 2 - spare; lane <= extent + spare - breadth / 2; lane += STEP) {
@@ -96,12 +96,6 @@ const turn =
 
 const point = (along: number, across: number, direction: Direction) =>
   direction === 'LR' ? { x: along, y: across } : { x: across, y: along }
-
-/** Returns the area of a label. A loop has its text below it or to its right, so its label is not centred. */
-function labelArea({ label, words }: Route, direction: Direction): Area {
-  const { width, height } = LABEL[direction]
-  return turn(direction)({ x: label.x, y: words === 'below' ? label.y + height / 4 : label.y, width, height })
-}
 
 const meet = (a: Area, b: Area) =>
   Math.abs(a.along - b.along) < (a.length + b.length) / 2 && Math.abs(a.across - b.across) < (a.breadth + b.breadth) / 2

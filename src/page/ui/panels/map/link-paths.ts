@@ -1,16 +1,7 @@
-import { LABEL, layersOf, type Box, type Graph } from './boxes.ts'
-import { ARROW, smooth, type Direction, type Point, type Route } from './curves.ts'
-
-type Edge = Graph['edges'][number]
-/**
- * The path that Dagre has found for a link: its points, of which the first and last are on the boxes, and the position
- * of its label.
- */
-export interface Way {
-  points: Point[]
-  x: number
-  y: number
-}
+import { labelSize, layersOf, type Box, type Edge } from './boxes.ts'
+import { ARROW, smooth, type Direction, type Route } from './curves.ts'
+import type { Point } from './geometry.ts'
+import type { Layers, Way } from './placement.ts'
 
 /**
  * Returns the path of each link. If two services call each other, the link of the first one runs above, and the other
@@ -40,18 +31,18 @@ const leadsOn = ({ points }: Way, direction: Direction) =>
 /** Routes links between boxes: straight past every layer that they cross, with a separate port at each end. */
 export function routesOf(
   edges: readonly Edge[],
-  ways: ReadonlyMap<string, Way>,
+  { ways, direction, labels }: Layers,
   boxes: ReadonlyMap<string, Box>,
-  direction: Direction,
 ): Map<string, Route> {
   const layers = layersOf(boxes, direction)
+  const flat = labelSize(labels, direction)[direction === 'LR' ? 'width' : 'height'] * FLAT[labels]
   const inner = new Map<string, { points: Point[]; label: Point }>()
   for (const { id } of edges) {
     const way = ways.get(id)!
     const label = { x: way.x, y: way.y }
     const points = way.points
       .slice(1, -1)
-      .flatMap((point) => past(point, label, layers, direction, leadsOn(way, direction)))
+      .flatMap((point) => past(point, label, layers, direction, leadsOn(way, direction), flat))
     inner.set(id, { points, label })
   }
   const ports = portsOf(edges, inner, boxes, direction)
@@ -59,20 +50,18 @@ export function routesOf(
     edges.map(({ id, from, to }) => {
       const { points, label } = inner.get(id)!
       const { start, end } = ports.get(id)!
-      return [
-        id,
-        smooth(
-          [
-            start,
-            ...out(start, boxes.get(from)!, layers, direction),
-            ...points,
-            ...out(end, boxes.get(to)!, layers, direction),
-            end,
-          ],
-          label,
-          direction,
-        ),
-      ]
+      const route = smooth(
+        [
+          start,
+          ...out(start, boxes.get(from)!, layers, direction),
+          ...points,
+          ...out(end, boxes.get(to)!, layers, direction),
+          end,
+        ],
+        label,
+        direction,
+      )
+      return [id, labels === 'beside' ? route : { ...route, words: labels }]
     }),
   )
 }
@@ -95,7 +84,7 @@ function out(
 }
 
 /** The share of a label's length along which its line is straight, from the middle. The rest is for the bends. */
-const FLAT = 0.5
+const FLAT = { beside: 0.5, on: 0.15 }
 
 /**
  * Replaces a point of a path by several that keep the line straight: beside the boxes of its layer, or, between two
@@ -107,14 +96,12 @@ function past(
   layers: readonly { middle: number; half: number }[],
   direction: Direction,
   on: boolean,
+  flat: number,
 ): Point[] {
   const along = direction === 'LR' ? point.x : point.y
   const layer = layers.find(({ middle }) => Math.abs(middle - along) < 1)
   const isLabel = Math.abs(point.x - label.x) < 1 && Math.abs(point.y - label.y) < 1
-  // In a crowded map, two layers are closer together than a label is long.
-  const room = Math.min(...layers.map(({ middle, half }) => Math.abs(middle - along) - half))
-  const flat = LABEL[direction][direction === 'LR' ? 'width' : 'height'] * FLAT
-  const reach = (layer?.half ?? (room < flat ? 1 : flat)) * (on ? 1 : -1)
+  const reach = (layer?.half ?? flat) * (on ? 1 : -1)
   const beside = (by: number): Point =>
     direction === 'LR' ? { x: point.x + by, y: point.y } : { x: point.x, y: point.y + by }
   return isLabel ? [beside(-reach), point, beside(reach)] : [beside(-reach), beside(reach)]
@@ -155,7 +142,7 @@ function portsOf(
     side.sort((a, b) => across(a.toward) - across(b.toward))
     side.forEach(({ id, end, box, way }, i) => {
       const [half, room] = direction === 'LR' ? [box.width / 2, box.height] : [box.height / 2, box.width]
-      const space = Math.min(PORT_SPACE, (room - 16) / side.length)
+      const space = Math.min(PORT_SPACE, (room - 10) / side.length)
       const aside = (i - (side.length - 1) / 2) * space
       const out = way * (half + (end === 'end' ? ARROW : 0))
       const point = direction === 'LR' ? { x: box.x + out, y: box.y + aside } : { x: box.x + aside, y: box.y + out }

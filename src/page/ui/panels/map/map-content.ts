@@ -38,6 +38,8 @@ export type NodeState = ProcessView['state'] | 'running' | 'waiting' | 'outsider
 export interface MapNode {
   id: string
   title: string
+  /** The name of its service in the lab, which replicas share. */
+  service: string
   state: NodeState
   process: ProcessView | null
   outsider: boolean
@@ -134,7 +136,9 @@ function nodesOf(
       : String(starting)
     const lastError = lastErrorOf(id, state)
     const blocked = blockedBy(id)
-    const service = lab?.services.find(({ name }) => name === (process?.service ?? id))
+    const service = lab?.services.find((one) =>
+      process ? one.name === process.service : processesOf(one).includes(id),
+    )
     const portless = service?.ports.length === 0
     const fleet = fleetOf(id) ?? (service?.function ? NO_FLEET : null)
     const here = [...faults.armed.values()].filter(
@@ -144,6 +148,7 @@ function nodesOf(
     nodes.push({
       id,
       title: id,
+      service: service?.name ?? id,
       broker: brokers.get(process?.service ?? id) ?? '',
       state: stateOf(process, starting, portless),
       process,
@@ -207,7 +212,7 @@ const SERVER_NAMES = {
 } as const
 
 /** Whether the node is a broker for messages. */
-export const hasMessages = ({ broker }: Pick<MapNode, 'broker'>): boolean =>
+const hasMessages = ({ broker }: Pick<MapNode, 'broker'>): boolean =>
   busSystems.some((system) => SERVER_NAMES[system] === broker)
 
 export const runsModels = ({ broker }: Pick<MapNode, 'broker'>): boolean =>
@@ -220,6 +225,7 @@ const carriedTo = (node: MapNode): MapLink['carries'] =>
 const outsider = (id: string, title: string): MapNode => ({
   id,
   title,
+  service: '',
   state: 'outsider',
   process: null,
   outsider: true,

@@ -1,18 +1,23 @@
-import type { Graph } from './boxes.ts'
+import type { Edge, Graph } from './boxes.ts'
+import { withDetour } from './detour.ts'
 import { fitIn } from './fit.ts'
-import { place, type Placement } from './layout.ts'
+import type { Size } from './geometry.ts'
+import { place, withStates } from './layout.ts'
+import { hasAllLabels, type Placement } from './placement.ts'
 
-/** `around`: the free space above and below the drawing, if the space is only as high as the drawing. */
-interface Room {
-  width: number
-  height: number
-  around?: number
+/** With `low`, the room is only as high as the drawing needs: `low` if that is enough, and at most `height`. */
+export interface Room extends Size {
+  low?: number
 }
+
+/** A room that is only as high as necessary: its free space above and below the drawing, and the zoom buttons' height. */
+const AROUND = 4
+const LOWEST = 92
 
 /**
  * Places a graph that grows. A new link is routed between the boxes, which stay where they are. A link that has
- * disappeared keeps its space for the next run. Everything is placed again if a service is added or removed, if the
- * space changes, or if no path is free for a new link.
+ * disappeared keeps its space for the next run. Everything is placed again only if a service is added or removed, or if
+ * the room changes.
  */
 export function steadyPlaces(): (graph: Graph, room: Room) => Placement {
   let last: { nodes: string; room: string; placement: Placement } | null = null
@@ -21,19 +26,25 @@ export function steadyPlaces(): (graph: Graph, room: Room) => Placement {
     const before = last?.nodes === now.nodes ? last.placement : null
     const known = before?.edges ?? []
     const fresh = graph.edges.filter(({ id }) => !known.some((edge) => edge.id === id))
-    const kept =
+    const placement =
       before && last!.room === now.room
-        ? fresh.reduce<Placement | null>((all, edge) => all && fitIn(all, edge, spareOf(all, room)), before)
-        : null
-    const placement = kept ?? place({ nodes: graph.nodes, edges: [...known, ...fresh] }, room)
+        ? fresh.reduce((all, edge) => withLink(all, edge, room), before)
+        : placeIn({ nodes: graph.nodes, edges: [...known, ...fresh] }, room)
     last = { ...now, placement }
     return placement
   }
 }
 
-/** Returns the free space on each side of the drawing, which is centred. */
-function spareOf({ width, height, direction, scale }: Placement, room: Room): number {
-  if (direction === 'LR' && room.around !== undefined) return room.around / scale
-  const [extent, own] = direction === 'LR' ? [room.height, height] : [room.width, width]
-  return Math.max(0, (extent / scale - own) / 2)
+function placeIn(graph: Graph, room: Room): Placement {
+  const low = room.low === undefined ? null : withStates(graph, { width: room.width, height: room.low })
+  return low && hasAllLabels(low) ? low : place(graph, room)
+}
+
+/** Returns the height of a room that holds this drawing. */
+export const heightOf = ({ height, scale }: Placement, room: Room): number =>
+  room.low === undefined ? room.height : Math.min(room.height, Math.max(LOWEST, Math.ceil(height * scale) + 2 * AROUND))
+
+function withLink(placement: Placement, edge: Edge, room: Room): Placement {
+  const own = { width: room.width / placement.scale, height: heightOf(placement, room) / placement.scale }
+  return fitIn(placement, edge, own) ?? withDetour(placement, edge, own)
 }
