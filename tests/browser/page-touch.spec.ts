@@ -21,7 +21,7 @@ function missed(page: Page): Promise<string[]> {
       'button, a[href], input, select, textarea, summary, [role=tab], [role=option]',
     )
     return [...controls].flatMap((control) => {
-      // Links in the text are part of a sentence, and the map is scaled to fit.
+      // Links in the text are part of a sentence, and the map has to fit its room.
       if (control.closest('article, [aria-label="Service map"]') || !control.checkVisibility()) return []
       const { left, width, top, height } = control.getBoundingClientRect()
       const [x, y] = [left + width / 2, top + height / 2]

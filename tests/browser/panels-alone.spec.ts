@@ -244,6 +244,13 @@ test('a service is crashed from the map', async ({ page }) => {
   await expect(page.getByRole('row', { name: /payments crashed/ })).toBeAttached()
 })
 
+test('[U33] Grafana on the map opens its dashboards', async ({ page }) => {
+  await open(page, 'map=metrics&pace=paused')
+  await page.getByRole('button', { name: /^Grafana/ }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Dashboards' }).click()
+  await expect(page.getByRole('tabpanel').getByRole('button', { name: 'Dashboards', pressed: true })).toBeVisible()
+})
+
 test('a request is sent and its answer shown, with the call that it caused', async ({ page }) => {
   await open(page, 'events=900&atonce=12&pace=paused')
   await page.getByRole('button', { name: 'Send', exact: true }).click()

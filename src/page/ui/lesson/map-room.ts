@@ -1,11 +1,13 @@
 import type { RunState } from '../../stores/index.ts'
 
-/** The room that the map gets until the learner resizes it, in px: its width beside the panels, its height above them. */
+/**
+ * The room that the map gets until the learner resizes it, in px: its width beside the panels, its height above them.
+ * At 1280x720, the largest leaves the panels 480 px of width, or 300 px of height.
+ */
 export function mapRoom(lab: RunState['lab']): { width: number; height: number } {
-  const services = lab?.services.length ?? 0
-  return services <= 1
-    ? { width: 220, height: 130 }
-    : services <= 4
-      ? { width: 270, height: 180 }
-      : { width: 360, height: 240 }
+  const boxes = (lab?.services ?? []).reduce((sum, { replicas }) => sum + replicas, 0)
+  if (boxes <= 1) return { width: 220, height: 112 }
+  if (boxes <= 2) return { width: 270, height: 180 }
+  if (boxes <= 4) return { width: 340, height: 224 }
+  return { width: 394, height: boxes <= 7 ? 224 : 264 }
 }

@@ -80,7 +80,7 @@ function draw(
   return { ...routed, edges: graph.edges }
 }
 
-/** Returns the best grid for each number of columns that fits, by their mix of free cells and wide gaps. */
+/** Returns the best grid for each number of columns that fits, by its free cells, its gaps and its shape. */
 function gridsFor(count: number, cell: Size, room: Size): Grid[] {
   const grids: (Grid & { score: number })[] = []
   for (let columns = 1; columns <= count; columns++) {
@@ -92,7 +92,13 @@ function gridsFor(count: number, cell: Size, room: Size): Grid[] {
         Math.min(1, gap.width / GOOD_GAP.width) +
         2 * Math.min(1, gap.height / GOOD_GAP.height) +
         Math.min(1, (columns * rows) / (count * CELLS_PER_NODE)) -
-        (columns === 1 || rows === 1 ? 1 : 0)
+        (columns === 1 || rows === 1 ? 1 : 0) -
+        0.05 *
+          Math.abs(
+            Math.log(
+              (columns * (cell.width + gap.width) * room.height) / (rows * (cell.height + gap.height) * room.width),
+            ),
+          )
       grids.push({ columns, rows, score })
     }
   }
@@ -104,7 +110,10 @@ function gridsFor(count: number, cell: Size, room: Size): Grid[] {
 function gapOf({ columns, rows }: Grid, cell: Size, room: Size): Size {
   const along = (count: number, side: keyof Size) => {
     const free = room[side] - 2 * MARGIN - count * cell[side]
-    return free < 0 ? 0 : count === 1 ? MOST_GAP[side] : Math.min(MOST_GAP[side], Math.floor(free / (count - 1)))
+    if (free < 0 || count === 1) return free < 0 ? 0 : MOST_GAP[side]
+    // Once the gaps are wide enough, the drawing also keeps its distance from the edges.
+    const gap = Math.max(Math.min(GOOD_GAP[side], free / (count - 1)), (free - 8 * MARGIN) / (count - 1))
+    return Math.floor(Math.min(MOST_GAP[side], gap))
   }
   return { width: along(columns, 'width'), height: along(rows, 'height') }
 }
