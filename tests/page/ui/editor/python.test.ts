@@ -90,3 +90,17 @@ it('[Y1] sees files that come and go besides the open ones', async () => {
   editor.pyright.write({ [`${PROJECT}/orders/later.py`]: 'soon = 1\n' })
   await editor.says('orders/other.py', [])
 })
+
+it('[Y1] imports from a mounted folder before a folder of the same name at the top of the project', async () => {
+  const main = 'import mailserver\n\nmailserver.send()\nmailserver.missing()\n'
+  const mounted = await Editor.open({
+    'compose.yaml':
+      'services:\n  mails: {image: python:3.14, command: python main.py, working_dir: /app, volumes: [./mails:/app]}\n',
+    'mails/main.py': main,
+    'mails/mailserver.py': 'def send(): ...\n',
+    'mailserver/main.py': '',
+  })
+  const found = await mounted.open('mails/main.py', main)
+  mounted.connection.close()
+  expect(found).toEqual([expect.stringMatching(/^4: "missing"/)])
+})

@@ -1,5 +1,5 @@
 import { copiesOf, HOME } from '../../../../contract/container.ts'
-import { hasProgram, type Copied, type Lab } from '../../../../contract/lab.ts'
+import { hasProgram, type Copied, type Lab, type LabService } from '../../../../contract/lab.ts'
 
 /** The folder in which Pyright sees the learner's files. */
 export const PROJECT = '/lab'
@@ -52,7 +52,9 @@ export function importRoots(lab: Lab | null): ImportRoot[] {
       path.startsWith('/'),
     )
     const [root, ...extraPaths] = new Set(
-      paths.flatMap((path) => copiesOf(service).flatMap((copied) => folderAt(copied, path) ?? [])),
+      paths.flatMap((path) =>
+        [...mountsOf(service), ...copiesOf(service)].flatMap((copied) => folderAt(copied, path) ?? []),
+      ),
     )
     if (root !== undefined && !found.has(root)) found.set(root, { root, extraPaths })
   }
@@ -61,6 +63,12 @@ export function importRoots(lab: Lab | null): ImportRoot[] {
     (one, other) => other.root.length - one.root.length || (one.root < other.root ? -1 : 1),
   )
 }
+
+/** A mounted folder of the workspace can be imported just like a copied one, and hides what was copied there. */
+const mountsOf = ({ volumes = [] }: LabService): Copied[] =>
+  volumes
+    .filter(({ name }) => /^\.(\/|$)/.test(name))
+    .map(({ name, target }) => ({ from: name.replace(/^\.\/*|\/+$/g, ''), to: target }))
 
 /** Returns the workspace folder that a COPY puts at this path of the container; null if it does not. */
 function folderAt({ from, to, into }: Copied, path: string): string | null {
