@@ -168,7 +168,7 @@ function WaysOn() {
         </a>{' '}
         runs them, and so does <code>npx faultline test FOLDER</code>.
       </li>
-      <li>A README.md in the folder stands here.</li>
+      <li>If the folder has a README.md, it is shown here.</li>
     </ul>
   )
 }
