@@ -7,7 +7,7 @@ import { ROOT } from '../../src/cli/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 import { violations } from './axe.ts'
 import { killTabs } from './kill-tabs.ts'
-import { code, editorReady, openFile, PHONE, replaceFile } from './page.ts'
+import { code, editorReady, LAPTOP, openFile, PHONE, replaceFile, typeAtStart } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 const DRILL = '08-capstone/01-incident-drill'
@@ -106,6 +106,40 @@ test('[Z4] [Z5] [Z6] a drill: mail, repair, report, result, point of no return, 
 
   await page.goto('./')
   await expect(page.getByRole('link', { name: /Incident drill/ })).toContainText('1 of 1 checks passed')
+})
+
+test('[U39] the diffs of a colleague’s deployment and of one’s own are still there after a reload', async ({
+  page,
+}) => {
+  await page.setViewportSize(LAPTOP)
+  const lesson = await lessonOf(DRILL)
+  const plan = Array.from({ length: 50 }, (_, seed) => planOf(lesson, { seed })).find(
+    ({ script }) => script.length > 0,
+  )!
+  const file = plan.tasks[0]!.deploy[0]!.path
+  await page.goto(`./#/sitting/${DRILL}`)
+  await expect(page.getByText(/assumes that you know parts 1 to 7/)).toContainText('Resilience')
+  await begin(page, DRILL, plan.seed)
+  await nextMail(page, plan.tasks[0]!)
+  await button(page, `Diff of ${file}`).click()
+  const dialog = page.getByRole('dialog', { name: /^A colleague deployed/ })
+  await expect(dialog.locator('.line-insert').first()).toBeVisible()
+  await dialog.getByRole('button', { name: 'Open in the editor' }).click()
+  await expect(dialog).toHaveCount(0)
+  await expect(page.getByRole('button', { pressed: true }).and(page.getByTitle(file))).toBeVisible()
+  await typeAtStart(page, '#mine\n')
+  await button(page, 'Deploy').click()
+  await expect(button(page, 'Deploy')).toBeDisabled(LONG)
+
+  await page.reload()
+  await expect(page.getByText('Fetching your mail…')).toBeVisible()
+  await running(page)
+  await page.getByRole('tab', { name: 'Deployments' }).click()
+  const list = page.getByRole('list', { name: /^Deployments/ })
+  await expect(list).toContainText(/You deployed.*A colleague deployed/)
+  await list.getByRole('button').first().click()
+  await expect(page.getByRole('dialog').locator('.editor.modified')).toContainText('#mine')
+  await expect(page.getByRole('dialog').locator('.editor.original')).not.toContainText('#mine')
 })
 
 async function secondsLeft(page: Page): Promise<number> {

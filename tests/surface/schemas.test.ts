@@ -27,6 +27,7 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
   'local-storage': {
     journal: ['src/page/stores/persist/local.ts', 'journalledSchema'],
     folderJournal: ['src/page/stores/persist/local.ts', 'unwrittenSchema'],
+    answers: ['src/page/stores/persist/local.ts', 'answersSchema'],
     settings: ['src/page/stores/settings.ts', 'settingsSchema'],
     sittingClock: ['src/page/stores/sitting/saved-sitting.ts', 'clockSchema'],
   },

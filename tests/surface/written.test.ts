@@ -6,7 +6,13 @@ import type { Lesson, LessonCard } from '../../src/contract/lesson.ts'
 import { credentialOf } from '../../src/course/certify/credential.ts'
 import { keyOf, writeResumeData } from '../../src/page/app/lms/resume-data.ts'
 import { openDatabase } from '../../src/page/stores/persist/database.ts'
-import { journalOf, localFolderJournal, localSettings, sittingsOf } from '../../src/page/stores/persist/local.ts'
+import {
+  answersOf,
+  journalOf,
+  localFolderJournal,
+  localSettings,
+  sittingsOf,
+} from '../../src/page/stores/persist/local.ts'
 import type { LessonProgress } from '../../src/page/stores/ports.ts'
 import { recordOf } from '../../src/page/stores/record-files.ts'
 import { pin, section } from './pin.ts'
@@ -51,6 +57,7 @@ it('local storage keeps its keys', async () => {
   for (const owner of ['', 'OWNER']) {
     journalOf(owner).write('LESSON', [])
     sittingsOf(owner).write('SITTING', {})
+    answersOf(owner).write('LESSON', [])
   }
   localFolderJournal.write('FOLDER', {})
   localSettings.write({})

@@ -58,7 +58,10 @@ function exercise(token: Token, title: string): string {
 
 function opening(name: string, title: string): string {
   // A hint is folded until the learner opens it.
-  if (name === 'hint') return `<details class="hint"><summary>${title}</summary>\n`
+  if (name === 'hint') {
+    const own = title === CONTAINERS[name] ? '' : ` ${title}`
+    return `<details class="hint"><summary><span class="hint-label">Hint</span>${own}</summary>\n`
+  }
   if (name === 'tabs') return `<div class="tabs" role="group" aria-label="${title.replace(/<[^>]*>/g, '')}">\n`
   return `<div class="callout callout-${name}" role="${name === 'question' ? 'group' : 'note'}"><p class="callout-title">${title}</p>\n`
 }

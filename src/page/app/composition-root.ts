@@ -9,7 +9,7 @@ import type { OutsideWorld } from '../../contract/world.ts'
 import type { LabReading } from '../../lab/read-lab.ts'
 import { toHex } from '../../lib/bytes.ts'
 import { openDatabase } from '../stores/persist/database.ts'
-import { journalOf, localFolderJournal, localSettings, sittingsOf } from '../stores/persist/local.ts'
+import { answersOf, journalOf, localFolderJournal, localSettings, sittingsOf } from '../stores/persist/local.ts'
 import { attempt, readJson } from '../stores/persist/storage.ts'
 import { openTabChannel } from '../stores/persist/tabs.ts'
 import { createStores, pageTimers, type AppStores, type Place, type StorePorts } from '../stores/index.ts'
@@ -118,6 +118,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     renderReadme: async (text) => (await import('../../course/lesson/readme.ts')).renderReadme(text),
     settings: localSettings,
     sittings: sittingsOf(owner),
+    answers: answersOf(owner),
     checkpoints: async () => (await import('../stores/persist/checkpoint-database.ts')).openCheckpoints(owner),
     versions,
     tabs: openTabChannel(owner),

@@ -4,6 +4,9 @@ export { applyEdits, editsOf, isSame } from './contract.ts'
 
 export type ProjectFiles = Readonly<Files>
 
+/** Whether `path` is the file `place`, or lies in the folder `place`. */
+export const isWithin = (path: string, place: string): boolean => path === place || path.startsWith(`${place}/`)
+
 /** Explains in a line why `path` cannot be the name of a new file; '' if it can. */
 export function pathProblem(path: string, files: ProjectFiles): string {
   if (path === '') return 'Give the file a name, such as orders/clients.py.'

@@ -55,6 +55,7 @@ export type { TerminalLine, TerminalStore } from './terminal/terminal.ts'
 export { logKey } from './checks.ts'
 
 export { checksUnderWay, summariseChecks, type CheckSummary, type CheckUnderWay } from './check-summary.ts'
+export { passedEarlier } from './passed-earlier.ts'
 export { hasPassed, isComplete } from './progress.ts'
 export type { Brought } from './progress-transfer.ts'
 export type { Settings, Theme } from './settings.ts'

@@ -74,6 +74,8 @@ export interface StorePorts {
   progress: ProgressStorage
   settings: SettingsStorage
   sittings: SittingStorage
+  /** Without it, the answers are forgotten. */
+  answers?: AnswerStorage
   /** Where sittings keep their checkpoints. Loaded when first used. */
   checkpoints?(): Promise<CheckpointStorage>
   /** What the site was built from. */
@@ -224,6 +226,12 @@ export interface ProgressStorage {
 export interface SettingsStorage {
   read(): unknown
   write(value: unknown): void
+}
+
+/** The learner's answers to the questions in each lesson's text. */
+export interface AnswerStorage {
+  read(lessonId: string): string[]
+  write(lessonId: string, answers: readonly string[]): void
 }
 
 /** Synchronous, because a tab may be killed at any moment. `write` returns false if the browser refuses. */

@@ -34,6 +34,8 @@ const settingsSchema = z.object({
   name: z.string(),
   /** Wrap long lines of code. */
   wraps: z.boolean(),
+  /** `auto` shows the file tree in all but the smallest projects. */
+  fileTree: z.enum(['auto', 'shown', 'hidden']),
 })
 export type Settings = z.infer<typeof settingsSchema>
 export type Theme = Settings['theme']
@@ -56,6 +58,7 @@ export interface SettingsState extends Settings {
   allowHost(address: string): void
   setName(name: string): void
   setWraps(wraps: boolean): void
+  setFileTree(fileTree: Settings['fileTree']): void
 }
 
 export type SettingsStore = StoreApi<SettingsState>
@@ -74,6 +77,7 @@ const DEFAULTS: Settings = {
   hosts: [],
   name: '',
   wraps: false,
+  fileTree: 'auto',
 }
 
 /** The number of addresses to keep. A host has a new one each time it starts. */
@@ -104,26 +108,12 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     setTyped: (typed) => set({ typed: [...typed] }),
     setName: (name) => set({ name }),
     setWraps: (wraps) => set({ wraps }),
+    setFileTree: (fileTree) => set({ fileTree }),
     allowHost: (address) =>
       set({ hosts: [...get().hosts.filter((other) => other !== address), address].slice(-KEPT_HOSTS) }),
   }))
-  store.subscribe(
-    ({ theme, pace, layout, layouts, folded, lastLesson, typed, reading, tabs, runtime, hosts, name, wraps }) =>
-      storage.write({
-        theme,
-        pace,
-        layout,
-        layouts,
-        folded,
-        lastLesson,
-        typed,
-        reading,
-        tabs,
-        runtime,
-        hosts,
-        name,
-        wraps,
-      }),
+  store.subscribe((state) =>
+    storage.write(Object.fromEntries(Object.entries(state).filter(([key]) => key in DEFAULTS))),
   )
   return store
 }

@@ -5,7 +5,7 @@ import type { Draft } from './persist/types.ts'
 import { openOwnRun } from './own-run.ts'
 import type { ProjectFiles } from './files.ts'
 import type { PlatformStore } from './learning-platform.ts'
-import type { ComposeWords, FolderPicker, StorePorts } from './ports.ts'
+import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from './ports.ts'
 import type { Brought } from './progress-transfer.ts'
 import { createProgress, type ProgressStore } from './progress.ts'
 import { workOf } from './completed-work.ts'
@@ -32,6 +32,7 @@ export interface AppStores {
   platform: PlatformStore | null
   settings: SettingsStore
   progress: ProgressStore
+  answers: AnswerStorage | null
   /** Writes the learner's results and files to a file for another browser, and reads such a file. */
   saveProgress(): Promise<string>
   loadProgress(text: string): Promise<Brought>
@@ -103,6 +104,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     platform: ports.platform ?? null,
     settings,
     progress,
+    answers: ports.answers ?? null,
     async saveProgress() {
       await closing
       return (await transfer()).saveProgress(course.cards, progress, ports)

@@ -21,6 +21,9 @@ export type MetricsView = 'services' | 'explore' | 'dashboards' | 'alerts'
 /** The parts that can take all the room beside the text. */
 export type Enlargeable = 'code' | 'map' | 'panel'
 
+/** What can be shown beside the editor. */
+export type SidebarView = 'files' | 'search'
+
 /** A request in the panel Traces: its number there, and the name of its log. */
 interface TracedRequest {
   span: number
@@ -47,7 +50,10 @@ export interface UiState {
   /** The last request that the learner asked to send. `isQueued`: it is waiting for its service to start. */
   sending: { request: SavedRequest; isQueued: boolean } | null
   /** A place in the code to show; `nonce` distinguishes two equal requests. */
-  reveal: { path: string; line: number; nonce: number } | null
+  reveal: { path: string; line: number; range: readonly [number, number] | undefined; nonce: number } | null
+  sidebar: SidebarView
+  /** Whether the sidebar is in front of the code, on a screen without room for both. */
+  isCodeCovered: boolean
   sheet: Sheet
   /** Null until something changes the layout that the lesson opened in. */
   layout: Layout | null
@@ -80,7 +86,12 @@ export interface UiState {
   /** Shows a run that the learner left in the panels, at its end. */
   showLeft(run: LeftRun): void
   setSending(request: SavedRequest, isQueued: boolean): void
-  revealCode(path: string, line: number): void
+  /** `range`: the characters of the line to select, counted from 0. */
+  revealCode(path: string, line: number, range?: readonly [number, number]): void
+  showSidebar(view: SidebarView): void
+  /** Ends a search, and uncovers the code. Whether the file tree stays beside it is a setting. */
+  closeSidebar(): void
+  uncoverCode(): void
 }
 
 export type UiStore = StoreApi<UiState>
@@ -111,6 +122,8 @@ export function createUi(): UiStore {
       metricsView: 'services',
       sending: null,
       reveal: null,
+      sidebar: 'files',
+      isCodeCovered: false,
       sheet: 'prose',
       layout: null,
       enlarged: null,
@@ -149,8 +162,15 @@ export function createUi(): UiStore {
         }),
       showLeft: (run) => set({ ...now, source: { kind: 'left', run } }),
       setSending: (request, isQueued) => set({ sending: { request, isQueued } }),
-      revealCode: (path, line) =>
-        set({ reveal: { path, line, nonce: (get().reveal?.nonce ?? 0) + 1 }, ...ask('code') }),
+      revealCode: (path, line, range) =>
+        set({
+          reveal: { path, line, range, nonce: (get().reveal?.nonce ?? 0) + 1 },
+          isCodeCovered: false,
+          ...ask('code'),
+        }),
+      showSidebar: (sidebar) => set({ sidebar, isCodeCovered: true, ...ask('code') }),
+      closeSidebar: () => set({ sidebar: 'files', isCodeCovered: false }),
+      uncoverCode: () => set({ isCodeCovered: false }),
     }
   })
 }

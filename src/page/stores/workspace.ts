@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { FileContent, Lesson } from './contract.ts'
-import { applyEdits, editsOf, isSame, pathProblem, placeProblem, type ProjectFiles } from './files.ts'
+import { applyEdits, editsOf, isSame, isWithin, pathProblem, placeProblem, type ProjectFiles } from './files.ts'
 import type { Draft } from './persist/types.ts'
 
 /** Whether the learner's edits are saved. */
@@ -61,6 +61,7 @@ export interface WorkspaceState {
   close(path: string): void
   /** These return '' or, in words for the learner, why the change is impossible. */
   add(path: string, text?: string): string
+  /** These two take a file, or a folder with everything in it. */
   rename(from: string, to: string): string
   remove(path: string): void
   resetFile(path: string): void
@@ -90,9 +91,9 @@ export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceS
       change(files, { ...rest, lost: [...lost, lossOf(how, get(), files)] })
     const without = (path: string): Partial<WorkspaceState> => {
       const { open, active } = get()
-      const at = open.indexOf(path)
-      const left = open.filter((other) => other !== path)
-      return { open: left, active: active === path ? (left[Math.min(at, left.length - 1)] ?? '') : active }
+      const at = open.indexOf(active)
+      const left = open.filter((other) => !isWithin(other, path))
+      return { open: left, active: isWithin(active, path) ? (left[Math.min(at, left.length - 1)] ?? '') : active }
     }
 
     return {
@@ -124,19 +125,14 @@ export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceS
         if (from === to) return ''
         const problem = pathProblem(to, files)
         if (problem !== '') return problem
-        const { [from]: text = '', ...others } = files
-        change(
-          { ...others, [to]: text },
-          {
-            open: open.map((path) => (path === from ? to : path)),
-            active: active === from ? to : active,
-          },
-        )
+        const moved = (path: string) => (isWithin(path, from) ? to + path.slice(from.length) : path)
+        const renamed = Object.entries(files).map(([path, file]) => [moved(path), file] as const)
+        change(Object.fromEntries(renamed), { open: open.map(moved), active: moved(active) })
         return ''
       },
       remove(path) {
-        const { [path]: _gone, ...files } = get().files
-        lose('deleting', files, without(path))
+        const left = Object.entries(get().files).filter(([other]) => !isWithin(other, path))
+        lose('deleting', Object.fromEntries(left), without(path))
       },
       resetFile(path) {
         const original = start[path]

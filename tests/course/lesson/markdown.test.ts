@@ -96,9 +96,9 @@ describe('containers', () => {
     )
     expect(html('::: exercise Run it\nGo.\n:::')).toContain('<p class="callout-title">Run it</p>')
   })
-  it('a hint is folded', () =>
+  it('[U40] a hint is folded, and labelled as one', () =>
     expect(html('::: hint Which?\nThis.\n:::')).toBe(
-      '<details class="hint"><summary>Which?</summary>\n<p>This.</p>\n</details>\n',
+      '<details class="hint"><summary><span class="hint-label">Hint</span> Which?</summary>\n<p>This.</p>\n</details>\n',
     ))
   it('an unknown one is reported', () =>
     expect(only(withBody('::: tipp\nx\n:::\n')).help).toContain(

@@ -98,6 +98,31 @@ it('[Z4] runs in real time, brings mails and deployments, and deploys edits only
   })
 })
 
+it('[U39] lists what each deployment changed, and again after the tab was killed', async () => {
+  const { first, tab } = await begun()
+  first.pass(170)
+  for (const text of ['one\n', 'two\n']) {
+    first.workspace.getState().edit('shop/news.txt', text)
+    await first.run.getState().applyEdits()
+  }
+  first.run.getState().send({ type: 'restart', process: 'shop' })
+  first.pass(1)
+  const summary = ({ deployments }: ReturnType<typeof first.state>) =>
+    deployments.map(({ isOwn, services, changes }) => [isOwn, services, changes])
+  const expected = [
+    [true, ['shop'], [{ path: 'shop/news.txt', before: 'one\n', after: 'two\n' }]],
+    [true, ['shop'], [{ path: 'shop/news.txt', before: 'new\n', after: 'one\n' }]],
+    [false, ['shop'], [{ path: 'shop/news.txt', before: lesson.start['shop/news.txt'] ?? null, after: 'new\n' }]],
+  ]
+  expect(summary(first.state())).toEqual(expected)
+  first.kill()
+  const second = await tab()
+  second.arrive()
+  const { mails, deployments } = second.state()
+  expect(summary(second.state())).toEqual(expected)
+  expect(mails.flatMap(({ deployment }) => deployment ?? [])).toEqual([deployments.at(-1)!.seq])
+})
+
 it('[Z4] [Z2] nothing else in the page stops the clock, or reaches the witness', async () => {
   const {
     first: { run, runtime, state },

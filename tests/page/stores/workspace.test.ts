@@ -31,6 +31,26 @@ describe('the workspace', () => {
     expect(active).toBe('orders/main.py')
   })
 
+  it('[U38] renames and deletes a folder with its files and tabs, and no folder with a similar name', () => {
+    const store = open()
+    const state = () => store.getState()
+    state().add('orders2/main.py', 'two')
+    state().add('orders/lib/a.py', 'a')
+    expect(state().rename('orders', 'payments')).toBe('payments is a folder already.')
+    expect(state().rename('orders', 'shop')).toBe('')
+    expect(state()).toMatchObject({
+      open: ['shop/main.py', 'payments/main.py', 'orders2/main.py', 'shop/lib/a.py'],
+      active: 'shop/lib/a.py',
+    })
+    const renamed = state().files
+    expect(renamed['shop/main.py']).toBe(lesson.start['orders/main.py'])
+    state().remove('shop')
+    expect(Object.keys(state().files).filter((path) => /^(shop|orders)/.test(path))).toEqual(['orders2/main.py'])
+    expect(state()).toMatchObject({ open: ['payments/main.py', 'orders2/main.py'], active: 'orders2/main.py' })
+    state().bringBack(state().lost.at(-1)!)
+    expect(state().files).toEqual(renamed)
+  })
+
   it('edits, and says what is changed', () => {
     const store = open()
     store.getState().edit('orders/main.py', 'new')

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import { fileEditsSchema, fileOrNoneSchema } from '../../../contract/files.ts'
-import type { SettingsStorage, SittingStorage } from '../ports.ts'
+import type { AnswerStorage, SettingsStorage, SittingStorage } from '../ports.ts'
 import { attempt, readJson, SETTINGS_KEY } from './storage.ts'
 import type { Draft, FolderJournal, Journal, Journalled, Step, Unwritten } from './types.ts'
 
@@ -45,6 +45,16 @@ export function sittingsOf(owner = ''): SittingStorage {
   return {
     read: (name) => readJson(keyOf(name)),
     write: (name, value) => attempt((storage) => storage.setItem(keyOf(name), JSON.stringify(value)) ?? true) ?? false,
+  }
+}
+
+const answersSchema = z.array(z.string())
+
+export function answersOf(owner = ''): AnswerStorage {
+  const keyOf = (lessonId: string): string => `faultline:answers:${owner === '' ? '' : `${owner}:`}${lessonId}`
+  return {
+    read: (lessonId) => answersSchema.safeParse(readJson(keyOf(lessonId))).data ?? [],
+    write: (lessonId, answers) => void attempt((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(answers))),
   }
 }
 

@@ -35,6 +35,7 @@ export function mailsOf(
           {
             id: `deployment-${seq}`,
             t,
+            deployment: seq,
             from: 'Deployments',
             subject: `A colleague has deployed ${command.process}`,
             text: `Your editor has the new ${Object.keys(command.files ?? {})

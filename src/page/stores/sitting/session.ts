@@ -13,6 +13,7 @@ import { createRun, type RunControl } from '../run.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import { Checkpoints, type WhyReplayed } from './checkpoints.ts'
 import { deploy, deployedFiles } from './deploy.ts'
+import { deploymentsOf } from './deployments.ts'
 import type { Clock, Kept, KeptSitting } from './saved-sitting.ts'
 import { mailsOf } from './mailbox.ts'
 import { failureNotice, replayNotice } from './replay-notice.ts'
@@ -105,6 +106,7 @@ export class Session {
       goal: 0,
       pauseLeft: null,
       mails: [],
+      deployments: [],
       undeployed: [],
       notice: '',
       replaying: '',
@@ -213,6 +215,7 @@ export class Session {
     const { plan } = this.#inputs
     this.#observations = new Observations(plan)
     this.#read = 0
+    this.store.setState({ deployments: [] })
     this.#compareFiles()
     Object.assign(this.#replay, { commands: withScript(this.#state.record.commands, plan), until: 0 })
     this.#replaced = this.run.store.getState().events
@@ -279,7 +282,10 @@ export class Session {
     while (this.#read < events.length) this.#observations.add(events[this.#read++]!)
     if (actions.length > this.#state.record.commands.length)
       this.keep({ commands: actions.map(({ t, step, command }) => ({ t, step, command })) })
-    if (actions.length + deployments.length > commands) this.#deliver()
+    if (actions.length + deployments.length > commands) {
+      this.store.setState({ deployments: deploymentsOf(plan.platform, this.#observations) })
+      this.#deliver()
+    }
     const now = Math.floor(this.#now / SECOND) * SECOND
     if (now === this.#state.now && seen.length === observed) return
     const mails = mailsOf(plan, this.#observations, Math.min(this.#now, this.#state.record.handedIn ?? Infinity))

@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Moment, Report, SittingRecord, SittingResult } from '../../../contract/sitting.ts'
 import type { Plan } from '../../../course/sitting/plan.ts'
-import type { Ns } from '../contract.ts'
+import type { FileContent, Ns } from '../contract.ts'
 
 /**
  * `catching-up`: the lab runs as fast as it can to where the sitting is. `hands-off`: it runs on by itself after
@@ -16,6 +16,19 @@ export interface Mail {
   subject: string
   text: string
   /** The number of the task that it brings. */ task?: number
+  /** The `seq` of the deployment that it announces. */
+  deployment?: number
+}
+
+export interface Deployment {
+  /** The number of its first event in the log. */
+  seq: number
+  t: Ns
+  /** Made by the candidate, not by a colleague. */
+  isOwn: boolean
+  services: string[]
+  /** null where there is no such file. */
+  changes: { path: string; before: FileContent | null; after: FileContent | null }[]
 }
 
 export interface SittingState {
@@ -29,6 +42,8 @@ export interface SittingState {
   /** Whole seconds of pause that are left; null if there is no limit. */
   pauseLeft: number | null
   mails: readonly Mail[]
+  /** The newest first. */
+  deployments: readonly Deployment[]
   /** Edited files that the services do not have yet. */
   undeployed: readonly string[]
   /** Something that the candidate has to know now; '' if there is nothing. */

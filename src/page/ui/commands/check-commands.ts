@@ -1,11 +1,19 @@
-import { hasPassed, type AppStores, type LessonStores } from '../../stores/index.ts'
+import { hasPassed, passedEarlier, type AppStores, type LessonStores } from '../../stores/index.ts'
 import { wayOn } from '../course/next-lesson.ts'
 import { placeOf } from '../course/lesson-position.ts'
 import type { Command, PageActions } from './command.ts'
 
 /** Runs the checks. Once every check has passed, the same key leads on. */
-export function checkCommands(app: AppStores, { lesson, checks, ui }: LessonStores, page: PageActions): Command[] {
-  const isPassed = placeOf(app.cards, lesson.id) !== null && hasPassed(checks.getState())
+export function checkCommands(
+  app: AppStores,
+  { lesson, checks, ui, workspace, shared }: LessonStores,
+  page: PageActions,
+): Command[] {
+  const isPassed =
+    placeOf(app.cards, lesson.id) !== null &&
+    (checks.getState().status === 'idle'
+      ? shared === null && passedEarlier(app.progress.getState().byLesson[lesson.id], workspace.getState())
+      : hasPassed(checks.getState()))
   const check = () => {
     ui.getState().showPanel('checks')
     void checks.getState().run()

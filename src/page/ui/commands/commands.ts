@@ -14,6 +14,7 @@ import {
 } from '../../stores/index.ts'
 import { toEvent } from '../panels/shared-state/next-event.ts'
 import { editorActions } from '../editor/actions.ts'
+import { sidebarCommands } from '../files/sidebar-commands.ts'
 import type { Command, PageActions } from './command.ts'
 import { checkCommands } from './check-commands.ts'
 import { courseCommands, destinations } from './course-commands.ts'
@@ -35,6 +36,7 @@ export function commandsOf(app: AppStores, stores: LessonStores, page: PageActio
       ...checkCommands(app, stores, page),
       ...courseCommands(app, stores, page),
       ...time(stores, page),
+      ...sidebarCommands(app, stores),
       ...files(stores, page),
       ...view(app, stores, page),
       ...layoutCommands(app, stores),

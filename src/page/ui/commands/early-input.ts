@@ -30,7 +30,7 @@ const isLetter = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
 const isSame = (event: KeyboardEvent, other: KeyboardEvent): boolean =>
   (['code', 'key', 'ctrlKey', 'metaKey', 'altKey', 'shiftKey'] as const).every((part) => event[part] === other[part])
 
-type Field = 'palette' | 'code' | 'terminal'
+type Field = 'palette' | 'code' | 'terminal' | 'search'
 let typing: { into: Field; text: string } | null = null
 
 /** Keeps everything typed from now on for a field that is still loading. */
@@ -62,6 +62,6 @@ function keepKey(event: KeyboardEvent): void {
   event.stopPropagation()
   if (event.key === 'Escape') forgetTyping()
   else if (event.key === 'Backspace') typing.text = typing.text.slice(0, -1)
-  else if (event.key === 'Enter' && typing.into !== 'palette') typing.text += '\n'
+  else if (event.key === 'Enter' && (typing.into === 'code' || typing.into === 'terminal')) typing.text += '\n'
   else if (event.key.length === 1) typing.text += event.key
 }

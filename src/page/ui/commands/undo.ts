@@ -7,7 +7,7 @@ interface Workspace {
   getState(): WorkspaceState
 }
 
-/** Deletes a file, and says how to get it back. */
+/** Deletes a file or a folder, and says how to get it back. */
 export function deleteFile(workspace: Workspace, path: string, tell: Tell): void {
   workspace.getState().remove(path)
   offerUndo(workspace, `Deleted ${path}.`, tell)

@@ -14,6 +14,9 @@ import { usePython } from './python/use-python.ts'
 import { useMarkers } from './use-markers.ts'
 import styles from './CodeEditor.module.css'
 
+/** An editor that is mounted again must not jump to a place that it has already shown. */
+const revealed = new WeakSet<object>()
+
 /** The editor. Until Monaco has loaded, shows the file as plain text, in the same place and font. */
 export function CodeEditor() {
   const stores = useLessonStores()
@@ -71,7 +74,9 @@ export function CodeEditor() {
   // Also runs when another file opens, because a file has no model to mark before that.
   useEffect(() => handle?.setMarkers(markers), [handle, markers, active])
   useEffect(() => {
-    if (reveal !== null) handle?.reveal(reveal.path, reveal.line)
+    if (reveal === null || handle === null || revealed.has(reveal)) return
+    revealed.add(reveal)
+    handle.reveal(reveal.path, reveal.line, reveal.range)
   }, [handle, reveal])
 
   if (failed) {
@@ -120,9 +125,7 @@ export function CodeEditor() {
         </EmptyState>
       )}
       {active === '' && (
-        <EmptyState title="No file is open">
-          Choose one from the Files menu above, or press Ctrl+K and type its name.
-        </EmptyState>
+        <EmptyState title="No file is open">Choose one in the file tree, or press Ctrl+K and type its name.</EmptyState>
       )}
       {/* Menus of the editor open beside it, and take their colours from a parent with this class. */}
       <div

@@ -4,36 +4,42 @@ import { useResolvedTheme } from '../theme.ts'
 import { languageOf } from './languages.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from './monaco.ts'
 import { THEME_NAMES } from './themes.ts'
-import styles from './CodeEditor.module.css'
+import styles from './DiffView.module.css'
 
-/** Shows two versions of a file, side by side or one below the other if the page is narrow. Read-only. */
-export default function DiffView({
-  path,
-  mine,
-  theirs,
-  whose,
-}: {
+interface DiffViewProps {
   path: string
-  mine: string
-  theirs: string
-  whose: string
-}) {
+  before: string
+  after: string
+  /** The names of the two versions. */
+  labels: readonly [string, string]
+}
+
+/** Up to this width (px), the versions are interleaved. DiffView.module.css has the same number. */
+const NARROW = 800
+
+/** Shows two versions of a file, side by side or interleaved if there is little room. Read-only. */
+export default function DiffView({ path, before, after, labels: [beforeLabel, afterLabel] }: DiffViewProps) {
   const host = useRef<HTMLDivElement>(null)
   const theme = useResolvedTheme()
 
   useEffect(() => {
     if (host.current === null) return
     const language = languageOf(path)
-    const original = monaco.editor.createModel(mine, language)
-    const modified = monaco.editor.createModel(theirs, language)
+    const original = monaco.editor.createModel(before, language)
+    const modified = monaco.editor.createModel(after, language)
     for (const model of [original, modified]) model.updateOptions({ bracketColorizationOptions: NO_BRACKET_COLOURS })
     const editor = monaco.editor.createDiffEditor(host.current, {
       ...EDITOR_OPTIONS,
       readOnly: true,
       renderOverviewRuler: false,
       useInlineViewWhenSpaceIsLimited: true,
-      originalAriaLabel: 'Your file',
-      modifiedAriaLabel: whose,
+      renderSideBySideInlineBreakpoint: NARROW,
+      // The labels stay above their halves.
+      enableSplitViewResizing: false,
+      // In Python and YAML, indentation has a meaning.
+      ignoreTrimWhitespace: false,
+      originalAriaLabel: beforeLabel,
+      modifiedAriaLabel: afterLabel,
     })
     editor.setModel({ original, modified })
     const compared = editor.onDidUpdateDiff(() => {
@@ -46,12 +52,22 @@ export default function DiffView({
       original.dispose()
       modified.dispose()
     }
-  }, [path, mine, theirs, whose])
+  }, [path, before, after, beforeLabel, afterLabel])
   useEffect(() => monaco.editor.setTheme(THEME_NAMES[theme]), [theme])
 
   return (
-    <div className={styles.frame}>
-      <div ref={host} className={classes(styles.host, 'monaco-component')} />
+    <div className={styles.diff}>
+      <div className={styles.labels}>
+        <p>
+          <span className={styles.removed}>−</span> {beforeLabel}
+        </p>
+        <p>
+          <span className={styles.added}>+</span> {afterLabel}
+        </p>
+      </div>
+      <div className={styles.frame}>
+        <div ref={host} className={classes(styles.host, 'monaco-component')} />
+      </div>
     </div>
   )
 }

@@ -19,7 +19,8 @@ export interface EditorHandle {
   unmark(owner: string): void
   /** Returns the model of a file, open or not; null if the workspace has no such text file. */
   modelOf(path: string): monaco.editor.ITextModel | null
-  reveal(path: string, line: number): void
+  /** Shows a line, and selects `range` in it. */
+  reveal(path: string, line: number, range?: readonly [number, number]): void
   focus(): void
   /**
    * Calls back when the code has the focus or the pointer moves over it, but never immediately. Returns a function that
@@ -77,6 +78,12 @@ export function mountEditor(
     return true
   }
   editorActions.run = runAction
+  editorActions.focus = () => editor.focus()
+  editorActions.selection = () => {
+    const range = editor.getSelection()
+    if (range === null || range.startLineNumber !== range.endLineNumber || !editor.hasTextFocus()) return ''
+    return editor.getModel()?.getValueInRange(range) ?? ''
+  }
   const models = new Map<string, monaco.editor.ITextModel>()
   /** The store's text of each file whose model has the same text. It saves comparing a long text on every keystroke. */
   const agreed = new Map<string, string>()
@@ -184,11 +191,12 @@ export function mountEditor(
     unmark: (owner) => monaco.editor.removeAllMarkers(owner),
     modelOf: modelAt,
     leaveLibrary: library.leave,
-    reveal(path, line) {
+    reveal(path, line, [from, to] = [0, 0]) {
       library.leave()
       workspace.getState().show(path)
-      editor.revealLineInCenterIfOutsideViewport(line)
-      editor.setPosition({ lineNumber: line, column: 1 })
+      const range = new monaco.Range(line, from + 1, line, to + 1)
+      editor.setSelection(range)
+      editor.revealRangeInCenterIfOutsideViewport(range)
       editor.focus()
     },
     focus: () => editor.focus(),
@@ -215,7 +223,7 @@ export function mountEditor(
     },
     dispose() {
       unsubscribe()
-      if (editorActions.run === runAction) editorActions.run = null
+      if (editorActions.run === runAction) Object.assign(editorActions, { run: null, focus: null, selection: null })
       library.dispose()
       completion?.dispose()
       editor.dispose()

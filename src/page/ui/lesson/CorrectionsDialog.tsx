@@ -69,7 +69,13 @@ function OneFile({ correction }: { correction: Correction }) {
         {kind === 'touches' ? (
           <FileComparison path={path} mine={mine ?? ''} theirs={after ?? ''} whose="The corrected lesson’s" />
         ) : (
-          <FileComparison path={path} mine={before ?? ''} theirs={after ?? ''} whose="The corrected lesson’s" />
+          <FileComparison
+            path={path}
+            mine={before ?? ''}
+            theirs={after ?? ''}
+            whose="The corrected lesson’s"
+            labels={['Before the correction', 'After the correction']}
+          />
         )}
       </div>
     </div>

@@ -12,11 +12,13 @@ export function FileComparison({
   mine,
   theirs,
   whose,
+  labels = ['Your file', `${whose} file`],
 }: {
   path: string
   mine: FileContent
   theirs: FileContent
   whose: string
+  labels?: readonly [string, string]
 }) {
   if (isSame(mine, theirs))
     return (
@@ -33,7 +35,7 @@ export function FileComparison({
   }
   return (
     <Suspense fallback={<Skeleton lines={8} label="Loading the comparison" />}>
-      <DiffView path={path} mine={mine} theirs={theirs} whose={whose} />
+      <DiffView path={path} before={mine} after={theirs} labels={labels} />
     </Suspense>
   )
 }

@@ -16,6 +16,7 @@ import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { classes, IconButton, Menu, type MenuEntry } from '../design/index.ts'
 import { countEdited } from './count-edited.ts'
+import { useHasSolution } from './SolutionButton.tsx'
 import styles from './FileTabs.module.css'
 
 /** The open files as tabs. The arrow keys move between them. */
@@ -23,7 +24,7 @@ export function FileTabs() {
   const open = useWorkspace((workspace) => workspace.open)
   return (
     <>
-      <div className={styles.tabs} role="toolbar" aria-label="Open files" onKeyDown={walk}>
+      <div className={styles.tabs} role="toolbar" aria-label="Open files" onKeyDown={walk} onWheel={scrollSideways}>
         {open.map((path) => (
           <FileTab key={path} path={path} among={open} />
         ))}
@@ -81,19 +82,21 @@ function walk(event: React.KeyboardEvent<HTMLElement>): void {
   event.preventDefault()
 }
 
+/** Most mice have only a vertical wheel. */
+function scrollSideways({ currentTarget, deltaX, deltaY }: React.WheelEvent<HTMLElement>): void {
+  if (deltaX === 0) currentTarget.scrollLeft += deltaY
+}
+
 function FilesMenu() {
   const command = useCommand()
-  const { folder, lesson } = useLessonStores()
-  const files = useWorkspace((workspace) => workspace.files)
+  const { folder } = useLessonStores()
+  const open = useWorkspace((workspace) => workspace.open)
+  const hasSolution = useHasSolution()
   const active = useWorkspace((workspace) => workspace.active)
   const isActiveChanged = useWorkspace((workspace) => workspace.isChanged(workspace.active))
   const edited = useWorkspace(countEdited)
   const isEditing = useWorkspace((workspace) => canEdit(workspace.hold))
   const entries: MenuEntry[] = [
-    ...Object.keys(files)
-      .sort()
-      .map((path): MenuEntry => ({ id: path, title: path, onSelect: () => command(`open:${path}`) })),
-    'line',
     {
       id: 'new',
       title: 'New file…',
@@ -139,7 +142,7 @@ function FilesMenu() {
       onSelect: () => command('reset-all'),
     },
     'line',
-    ...(folder === null && !lesson.hidesSolution
+    ...(hasSolution
       ? [
           {
             id: 'solution',
@@ -168,10 +171,13 @@ function FilesMenu() {
       keys: 'Alt+Shift+S',
       onSelect: () => command('download'),
     },
+    // Some tabs may be scrolled out of view.
+    ...(open.length > 0 ? ['line' as const] : []),
+    ...open.map((path) => ({ id: `open:${path}`, title: path, onSelect: () => command(`open:${path}`) })),
   ]
   return (
     <Menu label="Files" entries={entries}>
-      <IconButton label={`Files: open, add, reset${lesson.hidesSolution ? '' : ', compare'}`} size="sm">
+      <IconButton label={`Files: open, add, reset${hasSolution ? ', compare' : ''}`} size="sm">
         <ChevronDown />
       </IconButton>
     </Menu>

@@ -5,24 +5,30 @@ import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
 import styles from './NameDialog.module.css'
 
-/** Names a new file or renames the one in front. */
-export function NameDialog({ how, onClose }: { how: 'new' | 'rename' | null; onClose(): void }) {
+export interface Naming {
+  how: 'new' | 'rename' | null
+  /** The file or folder to rename, or a path in the folder of the new file. By default, the file in front. */
+  path?: string | undefined
+}
+
+/** Names a new file, or renames a file or a folder. */
+export function NameDialog({ how, path, onClose }: Naming & { onClose(): void }) {
   return (
-    <Dialog title={how === 'rename' ? 'Rename file' : 'New file'} isOpen={how !== null} onClose={onClose}>
-      {how !== null && <NameForm how={how} onClose={onClose} />}
+    <Dialog title={how === 'rename' ? 'Rename or move' : 'New file'} isOpen={how !== null} onClose={onClose}>
+      {how !== null && <NameForm how={how} path={path} onClose={onClose} />}
     </Dialog>
   )
 }
 
-function NameForm({ how, onClose }: { how: 'new' | 'rename'; onClose(): void }) {
+function NameForm({ how, path: given, onClose }: Naming & { onClose(): void }) {
   const { workspace } = useLessonStores()
-  const active = workspace.getState().active
-  const folder = active.includes('/') ? active.slice(0, active.lastIndexOf('/') + 1) : ''
-  const [path, setPath] = useState(how === 'rename' ? active : folder)
+  const subject = given ?? workspace.getState().active
+  const folder = subject.slice(0, subject.lastIndexOf('/') + 1)
+  const [path, setPath] = useState(how === 'rename' ? subject : folder)
   const [problem, setProblem] = useState('')
   const submit = () => {
     const { add, rename } = workspace.getState()
-    const found = how === 'rename' ? rename(active, path.trim()) : add(path.trim())
+    const found = how === 'rename' ? rename(subject, path.trim()) : add(path.trim())
     setProblem(found)
     if (found === '') onClose()
   }

@@ -1,5 +1,15 @@
 import { Check } from 'lucide-react'
-import { hasPassed, summariseChecks, useChecks, useLesson, useProgress, useAppStores } from '../../stores/index.ts'
+import {
+  hasPassed,
+  passedEarlier,
+  summariseChecks,
+  useChecks,
+  useLesson,
+  useLessonStores,
+  useProgress,
+  useAppStores,
+  useWorkspace,
+} from '../../stores/index.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { wayOn } from '../course/next-lesson.ts'
 import { usePlace } from '../course/use-lesson-position.ts'
@@ -8,13 +18,28 @@ import styles from './Passed.module.css'
 
 /** Shown after the last check has passed: what the learner can do now, what the checks showed, and the next steps. */
 export function Passed() {
-  return usePassed() ? <Card /> : null
+  const isChecked = useChecks(({ status }) => status !== 'idle')
+  if (!usePassed()) return null
+  return isChecked ? <Card /> : <Reminder />
 }
 
 /** Whether this is a lesson of the course, and all its checks have passed on the present files. */
 export function usePassed(): boolean {
-  const isPassed = useChecks(hasPassed)
-  return usePlace(useLesson().id) !== null && isPassed
+  const { lesson, shared } = useLessonStores()
+  const progress = useProgress(({ byLesson }) => byLesson[lesson.id])
+  const isAsPassed = useWorkspace((workspace) => shared === null && passedEarlier(progress, workspace))
+  const isPassed = useChecks((checks) => (checks.status === 'idle' ? isAsPassed : hasPassed(checks)))
+  return usePlace(lesson.id) !== null && isPassed
+}
+
+/** A learner who returns to a finished lesson has come to read it, so this leaves the room to the text. */
+function Reminder() {
+  return (
+    <section className={styles.card} aria-labelledby="passed">
+      <h2 id="passed">You have passed this lesson</h2>
+      <Onward id={useLesson().id} />
+    </section>
+  )
 }
 
 function Card() {

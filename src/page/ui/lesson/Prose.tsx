@@ -1,7 +1,8 @@
-import { lazy, Suspense, useEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
+import { lazy, Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
 import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
 import { clickAgain } from '../early/early-clicks.ts'
 import { armedIdOf, useArmedFaults } from './active-faults.ts'
+import { rememberAnswers } from './answers.ts'
 import { copyCode } from './copy-code.ts'
 import { LessonText } from './LessonText.tsx'
 import { PANE } from './panes.ts'
@@ -20,6 +21,12 @@ export function Prose() {
   const stores = useLessonStores()
   const text = useRef<HTMLElement>(null)
   const [guess, setGuess] = useState<Guess | null>(null)
+  const { answers } = app
+  // An opened answer makes the text longer, so this runs before the pane restores the reading position.
+  useLayoutEffect(() => {
+    if (answers === null) return
+    return rememberAnswers(text.current!, answers.read(lesson.id), (now) => answers.write(lesson.id, now))
+  }, [answers, lesson])
   useEffect(() => {
     if (text.current !== null) clickAgain(text.current)
   }, [])

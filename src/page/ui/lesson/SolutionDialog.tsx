@@ -24,8 +24,8 @@ export default function SolutionDialog({ onClose }: { onClose(): void }) {
         </>
       }
     >
-      It is one way to pass every check, shown beside your files. Your files stay as they are. The hints in the failed
-      checks are the smaller step: try those first.
+      It shows one way to pass every check, beside your own files, which stay as they are. If you only need a nudge, try
+      the hints in the text and in the failed checks first.
     </Dialog>
   )
 }

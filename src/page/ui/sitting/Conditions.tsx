@@ -9,6 +9,7 @@ import { countText } from '../../../views/reducers/units.ts'
 import { Button } from '../design/index.ts'
 import { Message } from '../pages/Message.tsx'
 import { TextField } from '../panels/parts/fields.tsx'
+import { Prerequisites } from './Prerequisites.tsx'
 import styles from './sitting.module.css'
 
 /** `children`: what there is to say about the last sitting. */
@@ -44,6 +45,7 @@ export function Conditions({ title, lesson, day, children, onBegin }: Props) {
       {day !== undefined && (
         <p>Everybody gets the same incident on {day}, and one attempt. The next one comes at midnight UTC.</p>
       )}
+      <Prerequisites lessonId={lesson.id} />
       <ul className={styles.conditions}>
         <li>
           You have {countText(day === undefined ? lesson.minutes : DAILY_MINUTES, 'minute')} in a running platform.

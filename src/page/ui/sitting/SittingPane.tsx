@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { Button, Tabs, type TabItem } from '../design/index.ts'
 import { Notice } from '../lesson/Notice.tsx'
 import { PANE } from '../lesson/panes.ts'
+import { Deployments } from './Deployments.tsx'
 import { HandInBar } from './HandInBar.tsx'
 import { Mailbox, MailToasts } from './Mailbox.tsx'
 import { ReportForm } from './Report.tsx'
@@ -10,7 +11,7 @@ import { SittingClock } from './SittingClock.tsx'
 import { useSitting } from './use-sitting.ts'
 import styles from './sitting.module.css'
 
-type Tab = 'result' | 'mails' | 'report'
+type Tab = 'result' | 'mails' | 'deployments' | 'report'
 
 /** Takes the place of a lesson's text: the clock, the mailbox, and in the end the result. */
 export function SittingPane() {
@@ -24,6 +25,7 @@ export function SittingPane() {
   const items: TabItem<Tab>[] = [
     ...(result ? [{ id: 'result' as const, title: 'Result', content: <Result result={result} /> }] : []),
     { id: 'mails', title: 'Mails', content: <Mailbox /> },
+    { id: 'deployments', title: 'Deployments', content: <Deployments /> },
     ...(hasReport && !result ? [{ id: 'report' as const, title: 'Report', content: <ReportForm /> }] : []),
   ]
   return (

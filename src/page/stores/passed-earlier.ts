@@ -1,0 +1,12 @@
+import { applyEdits, editsOf } from './files.ts'
+import type { LessonProgress } from './ports.ts'
+import type { WorkspaceState } from './workspace.ts'
+
+/** Whether these are the very files with which the learner passed the lesson, on this visit or an earlier one. */
+export function passedEarlier(
+  progress: LessonProgress | undefined,
+  { start, files }: Pick<WorkspaceState, 'start' | 'files'>,
+): boolean {
+  const work = progress?.work
+  return work !== undefined && Object.keys(editsOf(applyEdits(start, work.edits), files)).length === 0
+}
