@@ -62,6 +62,13 @@ test('[Q7] the bill and the environments are those of the moment in view', async
   await expect.poll(() => price(page)).toBe(after)
 })
 
+test('[U35] the price of a million calls comes first', async ({ page }) => {
+  await open(page, '')
+  // 0.5 GB for 0.12 s at $16.67 a million GB-seconds, and $0.20 for the requests.
+  const row = page.getByRole('row', { name: /^checkout .* 512\sMB\s×\s120\sms \$1\.20 per million calls/ })
+  await expect(row.getByTestId('cost-figure')).toBeInViewport()
+})
+
 test('[Q7] a lab without functions has no panel Cost', async ({ page }) => {
   await page.goto(`${harness.base}?map=two&pace=paused`)
   await expect(page.getByRole('tab', { name: 'Requests' })).toBeVisible()

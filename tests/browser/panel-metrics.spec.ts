@@ -25,6 +25,7 @@ const cursor = (page: Page) => page.evaluate(() => window.stores.ui.getState().c
 
 test('[U20] services are read with the arrow keys, and Enter returns to a moment', async ({ page }) => {
   await open(page, '')
+  await page.getByLabel('Range', { exact: true }).selectOption('Whole run')
   const orders = page.getByRole('slider', { name: 'Requests to orders' })
   await orders.focus()
   await page.keyboard.press('Home')
@@ -40,6 +41,7 @@ test('[U20] a click on a chart returns to the moment that its crosshair names, a
   page,
 }) => {
   await open(page, '')
+  await page.getByRole('button', { name: 'payments', exact: true }).click()
   const payments = page.getByRole('region', { name: 'payments' })
   const { x, y } = (await payments.locator('canvas').first().boundingBox())!
   await page.mouse.click(x + 60, y + 20)
@@ -50,6 +52,45 @@ test('[U20] a click on a chart returns to the moment that its crosshair names, a
   await expect(row).toContainText('100 %')
   await row.getByRole('button').click()
   expect(await cursor(page)).toBe(10e9)
+})
+
+test('[U34] the table sorts by a column, and names its range, which the learner can choose', async ({ page }) => {
+  await open(page, '')
+  const rows = page.getByTestId('service-metrics')
+  const range = page.getByLabel('Range', { exact: true })
+  await expect(range).toHaveValue('latest')
+  await page.getByRole('button', { name: 'Errors', exact: true }).click()
+  await expect(page.getByRole('columnheader', { name: 'Errors' })).toHaveAttribute('aria-sort', 'descending')
+  await expect(rows.first()).toContainText(/^payments.* % \(some requests failed\)/)
+  await page.getByRole('button', { name: 'Errors', exact: true }).click()
+  await expect(rows.last()).toContainText('payments')
+
+  await page.evaluate(() => window.stores.ui.getState().setRange([9e9, 13e9]))
+  await expect(range).toHaveValue('zoom')
+  await expect(page.getByRole('table', { name: 'Services from 9.0 s to 13.0 s' })).toBeVisible()
+  await expect(rows.last()).toContainText('100 %')
+  await page.evaluate(() => window.stores.ui.getState().setRange([0, 1e6]))
+  await expect(page.getByText(/^No request to \w+ ended in this range/)).toBeVisible()
+  await expect(page.getByRole('tabpanel').locator('canvas')).toHaveCount(0)
+  await range.selectOption('Whole run')
+  await expect(page.getByRole('table', { name: /^Services from 0.0 s to (19|20)\.\d s/ })).toBeVisible()
+})
+
+test('[U20] a query without values gets words instead of a chart, also after a visit to another panel', async ({
+  page,
+}) => {
+  await open(page, '')
+  await page.getByRole('button', { name: 'Explore' }).click()
+  const field = page.getByRole('textbox', { name: 'PromQL expression' })
+  await field.fill('vector(0) / 0')
+  await page.keyboard.press('Enter')
+  await expect(page.getByText('Every value is NaN')).toBeVisible()
+  await expect(page.getByRole('slider', { name: 'Result of the expression' })).toHaveCount(0)
+  await page.getByRole('tab', { name: /^Requests/ }).click()
+  await page.evaluate(() => window.stores.ui.getState().showMetrics('explore'))
+  await field.fill('vector(1)')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('slider', { name: 'Result of the expression' })).toBeVisible()
 })
 
 test('[U20] an expression is completed, run, and shown as a graph and as a table', async ({ page }) => {

@@ -72,7 +72,7 @@ export const SUITES: Suite[] = [
   },
   {
     name: 'exercises',
-    files: ['tests/lessons/exercises.test.ts'],
+    files: ['tests/lessons/exercises.test.ts', 'tests/lessons/figures.test.ts'],
     dependsOn: [
       ...LAB,
       'lessons',

@@ -44,14 +44,13 @@ const queueOf = ({ headers, body }: Sent): string | undefined =>
   body.text.includes('"eventSource":"aws:sqs"') ? valueOf(headers, SOURCE_HEADER) : undefined
 const rateOf = (queue: string): Rate => (queue.endsWith('.fifo') ? MESSAGE_PRICES.sqsFifo : MESSAGE_PRICES.sqs)
 
-/**
- * What an event source brings to a function. `isRedelivery`: each message was received before. `deletion`: what it
- * costs to delete them once the function is done.
- */
+/** What an event source brings to a function. */
 export interface Batch {
   exchange: number
+  /** Each message was received before. */
   isRedelivery: boolean
-  deletion: Used | null
+  /** If they come from SQS: how many messages, and what it costs to receive them and, later, to delete them. */
+  queue: { messages: number; receipt: Used; deletion: Used } | null
 }
 
 export function batchIn(request: EventOf<'http.request'>): Batch | null {
@@ -61,8 +60,22 @@ export function batchIn(request: EventOf<'http.request'>): Batch | null {
   return {
     exchange: request.exchange,
     isRedelivery: counts.length > 0 && counts.every(([, count]) => Number(count) > 1),
-    deletion: queue === undefined ? null : { owner: 'SQS', rate: rateOf(queue), amount: 1 },
+    queue:
+      queue === undefined
+        ? null
+        : {
+            messages: messagesIn(request.body),
+            receipt: awsCall(request)[0]!,
+            deletion: { owner: 'SQS', rate: rateOf(queue), amount: 1 },
+          },
   }
+}
+
+/** The log has only the beginning of a large batch. Its other records are taken to be as long as those. */
+function messagesIn({ text, size }: Sent['body']): number {
+  const places = [...text.matchAll(/"eventSource":"aws:sqs"/g)].map(({ index }) => index)
+  if (places.length < 2 || text.endsWith('}]}')) return places.length
+  return Math.round((size * (places.length - 1)) / (places.at(-1)! - places[0]!))
 }
 
 /** SNS has the older protocol: a form whose field names the action. */

@@ -1,8 +1,9 @@
-import { SECOND, type Ns } from '../../lib/time.ts'
+import { type Ns } from '../../lib/time.ts'
 import { comparison, crossing, type Comparison } from './compare.ts'
 import { MONTH_SECONDS } from './containers.ts'
 import type { Cause, Ledger } from './ledger.ts'
-import { linesOf, listPrice, priceOf } from './lines.ts'
+import { listPrice, priceOf } from './lines.ts'
+import { monthLike, type Month } from './month.ts'
 import { totalAt } from './series.ts'
 
 export type ByCause = Record<Cause, number>
@@ -30,10 +31,11 @@ export interface Bill {
   cheaperFrom: number | null
 }
 
-export function billOf(ledger: Ledger, from: Ns, to: Ns): Bill {
-  const seconds = (to - from) / SECOND
-  const { used, standing } = linesOf(ledger, from, to)
-  const month = [...used, ...standing].map((line) => ({ ...line, amount: line.amount * (MONTH_SECONDS / seconds) }))
+export const billOf = (ledger: Ledger, from: Ns, to: Ns): Bill => billFor(ledger, monthLike(ledger, from, to))
+
+export function billFor(ledger: Ledger, like: Month): Bill {
+  const { from, to, seconds } = like
+  const month = [...like.used, ...like.standing]
   const causes = nothing()
   const owners = new Map<string, ByCause>()
   for (const line of month) {
@@ -43,10 +45,10 @@ export function billOf(ledger: Ledger, from: Ns, to: Ns): Bill {
   }
   const [listed, toPay] = [total(causes), priceOf(month)]
   const requests = [...ledger.functions.values()].reduce(
-    (sum, { ended }) => sum + totalAt(ended, to) - totalAt(ended, from),
+    (sum, { calls }) => sum + totalAt(calls.count, to) - totalAt(calls.count, from),
     0,
   )
-  const compare = comparison(ledger, from, to)
+  const compare = comparison(ledger, like)
   const { containers, of } = compare(1)
   const times = of.length === 0 ? null : crossing(compare)
   return {

@@ -1,7 +1,7 @@
-import { SECOND, type Ns } from '../../lib/time.ts'
-import { busiest, containersFor, MONTH_SECONDS, type Containers } from './containers.ts'
+import { busiest, containersFor, type Containers } from './containers.ts'
 import type { Ledger } from './ledger.ts'
-import { linesOf, priceOf } from './lines.ts'
+import { priceOf } from './lines.ts'
+import type { Month } from './month.ts'
 
 /**
  * What a month costs on functions, and on containers that always run. `of`: the containers instead of each function.
@@ -12,22 +12,20 @@ export interface Comparison {
   of: (Containers & { instead: string })[]
 }
 
-/** Compares the two for `times` the load of a period. Queues and tables cost the same on both. */
-export function comparison(ledger: Ledger, from: Ns, to: Ns): (times: number) => Comparison {
-  const { used, standing } = linesOf(ledger, from, to)
-  const perMonth = MONTH_SECONDS / ((to - from) / SECOND)
+/** Compares the two for `times` the load of a month. Queues and tables cost the same on both. */
+export function comparison(ledger: Ledger, { from, to, used, standing }: Month): (times: number) => Comparison {
   const functions = [...ledger.functions].flatMap(([instead, account]) => {
     const environments = busiest(account, from, to)
     return environments === null ? [] : [{ instead, account, environments }]
   })
   return (times) => {
-    const load = used.map((line) => ({ ...line, amount: line.amount * perMonth * times }))
+    const load = used.map((line) => ({ ...line, amount: line.amount * times }))
     const of = functions.map(({ instead, account, environments }) => ({
       instead,
       ...containersFor(account, environments * times),
     }))
     return {
-      functions: priceOf([...load, ...standing.map((line) => ({ ...line, amount: line.amount * perMonth }))]),
+      functions: priceOf([...load, ...standing]),
       containers: priceOf([...of.flatMap(({ use }) => use), ...load.filter(({ cause }) => cause === 'messages')]),
       of,
     }

@@ -2,10 +2,11 @@ import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { plans, type Cloud } from '../../contract/functions.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
 import { reducer, type View } from '../reducers/reducer.ts'
-import { awsCall, batchIn, type Batch, type Used } from './aws-calls.ts'
-import { roundedMs, vcpusOf, type FunctionPrices, type Rate } from './price.ts'
+import { awsCall, batchIn, type Batch } from './aws-calls.ts'
+import { roundedMs, usdPerUnit, vcpusOf, type FunctionPrices, type Rate } from './price.ts'
 import { FUNCTION_PRICES } from './prices.ts'
 import { add, noSeries, type Series } from './series.ts'
+import { addTo, noTally, type Tally } from './tally.ts'
 
 /** Why something is billed. A retry counts as such with all that it costs. */
 export const CAUSES = ['compute', 'requests', 'starts', 'retries', 'provisioned', 'messages'] as const
@@ -61,16 +62,14 @@ export interface FunctionAccount {
   environments: Map<string, Environment>
   /** Requests that have failed, and those with messages that did: if they run, that is a retry. */
   failed: Set<string>
-  /**
-   * Batches of event sources that have arrived, and that the platform has not taken yet; what deleting their messages
-   * costs, by requests.
-   */
+  /** Batches of event sources that the platform has not taken yet, and those that it has, by request. */
   arrived: Batch[]
-  deletions: Map<string, Used>
+  taken: Map<string, Batch>
   /** The cold start that is to be billed with a request. */
   starts: Map<string, number>
-  /** How many requests have ended. */
-  ended: Series
+  /** The requests that have ended, and the messages that they took from SQS. */
+  calls: Tally
+  messages: Tally
   busy: BusyTime[]
 }
 
@@ -140,9 +139,10 @@ function takeSettings(
       environments: new Map(),
       failed: new Set(),
       arrived: [],
-      deletions: new Map(),
+      taken: new Map(),
       starts: new Map(),
-      ended: noSeries(),
+      calls: noTally(),
+      messages: noTally(),
       busy: [],
     })
   endStanding(state, process, t)
@@ -205,7 +205,7 @@ function takeRequest({ functions }: Ledger, { process, id, how }: EventOf<'funct
   const account = functions.get(process)
   const batch = how === 'source' ? account?.arrived.shift() : undefined
   if (batch?.isRedelivery) account!.failed.add(id)
-  if (batch?.deletion) account!.deletions.set(id, batch.deletion)
+  if (batch) account!.taken.set(id, batch)
 }
 
 function takeStart({ functions }: Ledger, event: EventOf<'function.start'>): void {
@@ -229,8 +229,11 @@ function takeEnd(state: Ledger, event: EventOf<'function.end'>): void {
   const { prices } = account.settings
   const initMs = prices.startIsBilled ? (account.starts.get(event.id) ?? 0) : 0
   const isRetry = account.failed.has(event.id)
-  const bill = (cause: Cause, rate: Rate, amount: number) =>
+  const cost = { usd: 0, startUsd: 0 }
+  const bill = (cause: Cause, rate: Rate, amount: number) => {
     charge(state, event.t, event.process, isRetry ? 'retries' : cause, rate, amount)
+    cost[cause === 'starts' ? 'startUsd' : 'usd'] += amount * usdPerUnit(rate)
+  }
 
   const [ms, startMs] = billedTime(environment, event, initMs, prices)
   const memoryMb = billedMemory(event, prices)
@@ -247,14 +250,31 @@ function takeEnd(state: Ledger, event: EventOf<'function.end'>): void {
   }
   if (kept?.whileBusy === false) giveBack(state, event, account.settings, ms)
   account.starts.delete(event.id)
-  const deletion = account.deletions.get(event.id)
-  if (deletion && event.outcome === 'ok')
-    charge(state, event.t, deletion.owner, 'messages', deletion.rate, deletion.amount)
-  account.deletions.delete(event.id)
+  settleBatch(state, account, event, { ms, ...cost })
   if (event.outcome !== 'ok') account.failed.add(event.id)
-  add(account.ended, event.t, 1)
+  addTo(account.calls, event.t, { count: 1, failed: event.outcome === 'ok' ? 0 : 1, ms, ...cost })
   noteBusy(account.busy, environment.countedTo, event.t, event.aside?.computed)
   environment.countedTo = event.t
+}
+
+/** Deletes the messages of a call that has succeeded, and notes what they cost together with that call. */
+function settleBatch(
+  state: Ledger,
+  account: FunctionAccount,
+  { id, t, outcome }: EventOf<'function.end'>,
+  call: { ms: number; usd: number; startUsd: number },
+): void {
+  const batch = account.taken.get(id)
+  account.taken.delete(id)
+  if (!batch?.queue) return
+  const { messages, receipt, deletion } = batch.queue
+  if (outcome === 'ok') charge(state, t, deletion.owner, 'messages', deletion.rate, deletion.amount)
+  const usd = (outcome === 'ok' ? [receipt, deletion] : [receipt]).reduce(
+    (sum, { amount, rate }) => sum + amount * usdPerUnit(rate),
+    call.usd,
+  )
+  const count = batch.isRedelivery ? 0 : messages
+  addTo(account.messages, t, { ...call, count, failed: outcome === 'ok' ? 0 : count, usd })
 }
 
 /**

@@ -22,6 +22,8 @@ import type {
 import type { SeenRequest } from './seen-requests.ts'
 import { TrafficSeries } from './traffic-series.ts'
 
+const TOO_SHORT = 'This time range is too short to hold a value. Let the lab run, or zoom out on the time bar.'
+
 /** Answers questions about the metrics of one run. It lives in a worker: an expression may take long. */
 export class Metrics {
   #epoch = 0
@@ -83,7 +85,7 @@ export class Metrics {
     const series = this.#sourceAt(source, to)
     const times: Ns[] = []
     for (let t = Math.ceil(from / step) * step; t <= to; t += step) times.push(t)
-    if (times.length === 0) return { times, series: [], remarks: [], hint: '' }
+    if (times.length === 0) return { times, series: [], remarks: [], hint: TOO_SHORT }
     const [start, end] = [times[0]!, times.at(-1)!]
     const { value, remarks } = evaluateRange(
       expression,
@@ -171,7 +173,7 @@ function selected(selector: string, source: SeriesSource): readonly Series[] {
 /** Why there may be nothing: a metric that does not exist. */
 function hintFor(expression: string, source: SeriesSource): string {
   const names = [...new Set(source.select([]).map(({ labels }) => labels.get(NAME)))]
-  if (names.length === 0) return 'No values have been collected yet.'
+  if (names.length === 0) return 'No values have been collected yet. Let the lab run, and send some requests.'
   const asked: string[] = []
   evaluateAt(expression, 0, {
     select(matchers) {
@@ -182,7 +184,8 @@ function hintFor(expression: string, source: SeriesSource): string {
     },
   })
   const missing = asked.find((name) => !names.includes(name))
-  if (missing === undefined) return 'No series has these labels, or none had a value in this time range.'
+  if (missing === undefined)
+    return 'No series has these labels, or none had a value in this time range. A rate needs two scrapes within its brackets.'
   const near = nearest(missing, names)
   return `There is no metric ${missing}.${near === null ? '' : ` Did you mean ${near}?`}`
 }

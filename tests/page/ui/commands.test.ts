@@ -55,6 +55,18 @@ describe('commands', () => {
     expect(stores.run.getState().runId).toBe(runId)
   })
 
+  it('[U20] open the dashboards of a lab that has a Grafana', async () => {
+    const { stores, named } = await open()
+    await stores.run.getState().start()
+    expect(named('dashboards')).toMatchObject({ title: 'Grafana dashboards', enabled: false })
+    const lab = stores.run.getState().lab!
+    const grafana = { ...lab.services[0]!, grafana: { port: 3000, sources: [], dashboards: [] } }
+    stores.run.setState({ lab: { ...lab, services: [grafana] } })
+    expect(named('dashboards')!.enabled).toBe(true)
+    named('dashboards')!.run()
+    expect(stores.ui.getState()).toMatchObject({ panel: 'metrics', metricsView: 'dashboards' })
+  })
+
   it('have ids and titles of their own', async () => {
     const { commands } = await open()
     expect(new Set(commands().map((one) => one.id)).size).toBe(commands().length)

@@ -303,6 +303,21 @@ function view(app: AppStores, { run, ui }: LessonStores, page: PageActions): Com
         else ui.getState().showPanel(panel)
       },
     })),
+    {
+      id: 'dashboards',
+      title: 'Grafana dashboards',
+      group: 'View',
+      paletteOnly: true,
+      enabled: run.getState().lab?.services.some(({ grafana }) => grafana) ?? false,
+      run: () => ui.getState().showMetrics('dashboards'),
+    },
+    {
+      id: 'explore',
+      title: 'Explore metrics with PromQL (Prometheus)',
+      group: 'View',
+      paletteOnly: true,
+      run: () => ui.getState().showMetrics('explore'),
+    },
     { id: 'pane', title: 'Next pane', group: 'View', keys: 'F6', run: page.nextPane },
     {
       id: 'theme',

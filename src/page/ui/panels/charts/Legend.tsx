@@ -1,5 +1,4 @@
 import type { Ns } from '../../../../lib/time.ts'
-import { classes } from '../../design/index.ts'
 import { useColours } from '../parts/colours.ts'
 import styles from './chart.module.css'
 import { placeAt, useShownTime } from './crosshair.tsx'
@@ -30,22 +29,18 @@ export function Legend({
   lines,
   now,
   format,
-  isShort = false,
 }: {
   times: readonly Ns[]
   lines: readonly Line[]
   now: Ns
   format(value: number): string
-  isShort?: boolean
 }) {
   const at = placeAt(times, useShownTime(now))
-  // One line needs no name: its chart has one.
-  if (lines.length === 1 && isShort) return <b className={styles.only}>{valueText(lines[0]!.values[at], format)}</b>
   return (
-    <ul className={classes(styles.legend, isShort && styles.short)}>
+    <ul className={styles.legend}>
       {lines.map(({ name, values, ink }, i) => (
         <li key={name}>
-          <Swatch of={ink ?? i} {...(isShort ? { width: 12 } : {})} />
+          <Swatch of={ink ?? i} />
           <span className={styles.name} title={name}>
             {name}
           </span>

@@ -1,6 +1,8 @@
 import type { Ns } from '../../../../lib/time.ts'
+import { whyNoValues } from '../../../../views/metrics/no-values.ts'
 import { placeAt, useTimeKeys } from './crosshair.tsx'
 import { Legend, valueText } from './Legend.tsx'
+import { NoData } from './NoData.tsx'
 import { TimeChart, type ChartProps } from './TimeChart.tsx'
 import { TimeTable } from './TimeTable.tsx'
 import styles from './chart.module.css'
@@ -26,6 +28,8 @@ export function RangeChart({
     )
   }
   const keys = useTimeKeys({ label, times, moment, read })
+  const why = whyNoValues(lines)
+  if (why !== null) return <NoData>{why}</NoData>
   if (isTable) return <TimeTable caption={label} times={times} lines={lines} moment={moment} formats={[format]} />
   return (
     <div className={styles.range}>

@@ -30,8 +30,6 @@ export interface ChartProps {
   format(value: number): string
   height: number
   style?: Style
-  /** Without an axis at its side. */
-  isSmall?: boolean
   /** The least that the top of the scale stands for. */
   least?: number
   scale?: { min?: number | undefined; max?: number | undefined }
@@ -49,7 +47,6 @@ export function TimeChart({
   format,
   height,
   style = 'lines',
-  isSmall = false,
   least = 0,
   scale = {},
   limits = NO_LIMITS,
@@ -64,12 +61,12 @@ export function TimeChart({
   const scene = useRef<Scene>(null!)
   scene.current = { range, now: moment.now, end: moment.end, faults: armed.all, least, limits, ...scale }
   const inks = lines.map(({ ink }, i) => ink ?? i)
-  const shape = JSON.stringify([inks, style, isSmall, height])
+  const shape = JSON.stringify([inks, style, height])
 
   useLayoutEffect(() => {
     if (width === 0) return
     const made = new uPlot(
-      optionsOf({ width, height, inks, style, isSmall, format }, scene, colours, uPlot.paths),
+      optionsOf({ width, height, inks, style, format }, scene, colours, uPlot.paths),
       dataOf(times, lines),
       frame.current!,
     )

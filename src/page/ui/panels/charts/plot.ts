@@ -65,7 +65,6 @@ interface Shape {
   height: number
   inks: readonly Ink[]
   style: Style
-  isSmall: boolean
   format(value: number): string
 }
 
@@ -73,7 +72,7 @@ const FONT_PX = 11
 
 /** The options of a plot: uPlot draws its axes and lines, and calls back for what lies behind them. */
 export function optionsOf(
-  { width, height, inks, style, isSmall, format }: Shape,
+  { width, height, inks, style, format }: Shape,
   scene: { current: Scene },
   colours: ChartColours,
   paths: uPlot.Series.PathBuilderFactories,
@@ -83,7 +82,7 @@ export function optionsOf(
   return {
     width,
     height,
-    padding: [isSmall ? 4 : 8, 6, 0, isSmall ? 2 : 0],
+    padding: [8, 6, 0, 0],
     legend: { show: false },
     cursor: { show: false },
     select: { show: false, left: 0, top: 0, width: 0, height: 0 },
@@ -96,9 +95,9 @@ export function optionsOf(
       {
         ...axis,
         gap: 4,
-        splits: (_plot, _axis, min, max) => (isSmall ? [min, max] : valuesBetween(min, max, height)),
-        values: (_plot, splits) => splits.map((value) => (isSmall ? '' : format(value))),
-        size: (_plot, values) => (isSmall ? 0 : 10 + textWidth(values)),
+        splits: (_plot, _axis, min, max) => valuesBetween(min, max, height),
+        values: (_plot, splits) => splits.map((value) => format(value)),
+        size: (_plot, values) => 10 + textWidth(values),
       },
     ],
     series: [{}, ...inks.map((ink) => seriesOf(ink, style, colours, paths))],
@@ -114,7 +113,6 @@ export function optionsOf(
         (plot) =>
           inPixels(plot, (ctx, box) => {
             drawLimits(ctx, box, plot, scene.current)
-            if (isSmall) drawTop(ctx, box, format(plot.scales['y']!.max ?? 0), colours)
             drawNow(ctx, box, scene.current, colours)
           }),
       ],
@@ -141,12 +139,19 @@ function seriesOf(
     stroke,
     width: 1.5,
     dash: [...dashOf(ink)],
-    points: { size: 4, fill: stroke, ...(style === 'points' ? { show: true } : {}) },
+    points: { size: 4, fill: stroke, filter: isolatedPoints, ...(style === 'points' ? { show: true } : {}) },
     ...(path ? { paths: path } : {}),
     ...(style === 'areas' || style === 'bars' || style === 'stack'
       ? { fill: stroke.replace(')', ` / ${style === 'stack' ? 0.35 : 0.2})`) }
       : {}),
   }
+}
+
+/** Where points are too dense to be marked, a value between two gaps would have neither a line nor a mark. */
+const isolatedPoints: uPlot.Series.Points.Filter = ({ data }, series, areAllShown) => {
+  const values = [...data[series]!]
+  const isGap = (i: number): boolean => (values[i] ?? null) === null
+  return areAllShown ? null : values.flatMap((_, i) => (!isGap(i) && isGap(i - 1) && isGap(i + 1) ? [i] : []))
 }
 
 /** The moments that the time bar names. */
@@ -258,18 +263,6 @@ function drawLimits(ctx: CanvasRenderingContext2D, box: Box, plot: uPlot, { limi
     ctx.stroke()
   }
   ctx.setLineDash([])
-}
-
-/** A small chart has no room beside it: the top of its scale is written into it. */
-function drawTop(ctx: CanvasRenderingContext2D, { left, top }: Box, text: string, colours: ChartColours): void {
-  ctx.font = `${FONT_PX - 1}px ${colours.font}`
-  ctx.textBaseline = 'top'
-  ctx.textAlign = 'left'
-  ctx.lineWidth = 3
-  ctx.strokeStyle = colours.surface
-  ctx.strokeText(text, left + 2, top + 2)
-  ctx.fillStyle = colours.faint
-  ctx.fillText(text, left + 2, top + 2)
 }
 
 /** The moment of the time bar. What comes after it is pale. */

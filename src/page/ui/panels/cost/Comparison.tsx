@@ -1,6 +1,5 @@
 import { useMemo } from 'react'
-import type { Ns } from '../../../../lib/time.ts'
-import { comparison, moneyText, type Bill, type Ledger } from '../../../../views/cost/index.ts'
+import { comparison, moneyText, type Bill, type Ledger, type Month } from '../../../../views/cost/index.ts'
 import styles from './cost.module.css'
 import { LoadChart } from './LoadChart.tsx'
 import { adviceOf, containersText } from './cost-text.ts'
@@ -8,10 +7,10 @@ import { adviceOf, containersText } from './cost-text.ts'
 const POINTS = 120
 
 /** The same load on containers that always run, and from which load on they are the cheaper choice. */
-export function Comparison({ bill, ledger, now }: { bill: Bill; ledger: Ledger; now: Ns }) {
+export function Comparison({ bill, ledger, like }: { bill: Bill; ledger: Ledger; like: Month }) {
   const { rate, cheaperFrom, containers, month } = bill
   const points = useMemo(() => {
-    const compare = comparison(ledger, 0, now)
+    const compare = comparison(ledger, like)
     const most = Math.max(1.25 * rate, 2 * (cheaperFrom ?? rate))
     const loads = Array.from({ length: POINTS + 1 }, (_, i) => (i * most) / POINTS)
     const costs = loads.map((load) => compare(load / rate))

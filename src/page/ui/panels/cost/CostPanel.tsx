@@ -1,6 +1,6 @@
 import { CircleDollarSign } from 'lucide-react'
 import { useMemo } from 'react'
-import { billOf, ledger } from '../../../../views/cost/index.ts'
+import { billFor, functionPrices, ledger, monthOfTraffic } from '../../../../views/cost/index.ts'
 import { EmptyState } from '../../design/index.ts'
 import { Crosshairs } from '../charts/crosshair.tsx'
 import { useMoment, useWholeView, type Moment } from '../shared-state/moment.ts'
@@ -11,6 +11,7 @@ import { Comparison } from './Comparison.tsx'
 import { Growth } from './Growth.tsx'
 import { Headline } from './Headline.tsx'
 import { Owners } from './Owners.tsx'
+import { UnitPrices } from './UnitPrices.tsx'
 import { Prices } from './Prices.tsx'
 import styles from './cost.module.css'
 
@@ -28,7 +29,7 @@ export function CostPanel() {
         title="No bill yet"
         meanwhile="It begins with the first request to a function."
       >
-        Run the lab and send requests to its functions to see what a month of them costs, and why.
+        Run the lab and send requests to its functions to see what a million calls cost, and why.
       </NothingYet>
     )
   }
@@ -41,8 +42,10 @@ export function CostPanel() {
 
 function Bill({ moment }: { moment: Moment }) {
   const whole = useWholeView(ledger, moment)
-  const bill = useMemo(() => billOf(whole, 0, moment.now), [whole, moment])
-  if (bill.spent === 0)
+  const like = monthOfTraffic(whole, moment.now)
+  // The month changes only with a call or a new setting, so its chart is not drawn again while the lab is idle.
+  const bill = useMemo(() => billFor(whole, like), [whole, JSON.stringify([like.used, like.standing])])
+  if (bill.owners.length === 0)
     return (
       <EmptyState icon={<CircleDollarSign />} title="Nothing to pay so far">
         Functions cost nothing until somebody calls them. Send some requests.
@@ -50,10 +53,11 @@ function Bill({ moment }: { moment: Moment }) {
     )
   return (
     <div className={styles.panel}>
+      <UnitPrices prices={functionPrices(whole, moment.now)} />
       <Headline bill={bill} />
       <Causes bill={bill} />
-      {bill.containers.of.length > 0 && <Comparison bill={bill} ledger={whole} now={moment.now} />}
-      <Growth ledger={whole} spent={bill.spent} moment={moment} />
+      {bill.containers.of.length > 0 && <Comparison bill={bill} ledger={whole} like={like} />}
+      <Growth ledger={whole} moment={moment} />
       {bill.owners.length > 1 && <Owners bill={bill} />}
       <Prices ledger={whole} />
     </div>

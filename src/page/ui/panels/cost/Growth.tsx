@@ -10,7 +10,8 @@ import styles from './cost.module.css'
 const POINTS = 120
 
 /** What the run itself has cost at each moment, the causes on top of each other. */
-export function Growth({ ledger, spent, moment }: { ledger: Ledger; spent: number; moment: Moment }) {
+export function Growth({ ledger, moment }: { ledger: Ledger; moment: Moment }) {
+  const spent = Object.values(spentAt(ledger, moment.now)).reduce((sum, usd) => sum + usd, 0)
   const range = useShownRange(moment.end)
   const { times, lines } = useMemo(() => {
     const to = Math.min(range.to, moment.end)

@@ -10,13 +10,15 @@ export function Headline({ bill }: { bill: Bill }) {
   return (
     <header className={styles.headline}>
       <p>
-        <strong>{moneyText(month)}</strong> a month
+        <strong data-testid="cost-figure">{moneyText(month)}</strong> a month
       </p>
       <IconButton size="sm" label="Copy the bill as text" onPress={() => void copy(billText(bill))}>
         <Copy aria-hidden />
       </IconButton>
       <p className={styles.note}>
-        {`If every minute is like this run so far: ${loadText(rate)}.`}
+        {rate > 0
+          ? `If your traffic so far went on all month: ${loadText(rate)}.`
+          : 'No function has finished a call yet.'}
         {free > 0 &&
           ` The free tier ${month === 0 ? 'pays for all of it' : 'takes off'}${month === 0 ? `; it would cost ${moneyText(free)}` : ` ${moneyText(free)}`}.`}
       </p>

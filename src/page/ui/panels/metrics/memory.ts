@@ -1,12 +1,18 @@
 import { useStore } from 'zustand/react'
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { Order } from '../../../../views/metrics/service-table.ts'
 import { useLessonStores, type LessonStores } from '../../../stores/index.ts'
+import type { UiState } from '../../../stores/ui.ts'
 
-/**
- * What the panel shows. It stays while its lesson is open, though the panel itself is gone whenever another tab is in
- * front.
- */
-export interface Memory {
+export type RangeName = 'latest' | 'whole' | 'zoom'
+
+/** The learner's choices in the panel's views. They last as long as the lesson is open. */
+interface Memory {
+  /** The range of the services' table, and the time bar's zoom when it was chosen. A later zoom overrides it. */
+  range: { name: RangeName; zoom: UiState['range'] }
+  /** null: in the order in which the services were first called. */
+  order: Order | null
+  service: string | null
   expression: string
   isTable: boolean
   /** The process of a Prometheus, '' for the network's view; null: the first there is. */
@@ -15,20 +21,21 @@ export interface Memory {
   dashboard: string | null
 }
 
+const INITIAL: Memory = {
+  range: { name: 'latest', zoom: null },
+  order: null,
+  service: null,
+  expression: '',
+  isTable: false,
+  source: null,
+  dashboard: null,
+}
+
 const memories = new WeakMap<LessonStores, StoreApi<Memory>>()
 
 export function useMemory(): [Memory, (change: Partial<Memory>) => void] {
   const stores = useLessonStores()
   let memory = memories.get(stores)
-  if (!memory)
-    memories.set(
-      stores,
-      (memory = createStore<Memory>(() => ({
-        expression: '',
-        isTable: false,
-        source: null,
-        dashboard: null,
-      }))),
-    )
+  if (!memory) memories.set(stores, (memory = createStore<Memory>(() => INITIAL)))
   return [useStore(memory), memory.setState]
 }

@@ -1,4 +1,3 @@
-import { BellRing } from 'lucide-react'
 import { isAlerting } from '../../../../../contract/rules.ts'
 import type { AlertState } from '../../../../../contract/alerts.ts'
 import type { Ns } from '../../../../../lib/time.ts'
@@ -11,10 +10,11 @@ import {
   type AlertView,
   type TimeRange,
 } from '../../../../../views/reducers/index.ts'
-import { EmptyState, Mark, type Meaning } from '../../../design/index.ts'
+import { Mark, type Meaning } from '../../../design/index.ts'
 import { useWholeView, type Moment } from '../../shared-state/moment.ts'
 import { tickText } from '../../timebar/draw.ts'
 import { ticks } from '../../timebar/scale.ts'
+import { NoData } from '../../charts/NoData.tsx'
 import { useShownRange } from '../../charts/shown-range.ts'
 import styles from './alerts.module.css'
 
@@ -47,9 +47,9 @@ export function AlertsView({ moment }: { moment: Moment }) {
   return (
     <div className={styles.alerts}>
       {all.length === 0 && (
-        <EmptyState icon={<BellRing />} title="All quiet">
-          An alert appears here as soon as its expression has a result.
-        </EmptyState>
+        <NoData title="All quiet">
+          An alert appears here as soon as its expression has a result. To test one, make requests fail or slow down.
+        </NoData>
       )}
       {all.length > 0 && (
         <div className={styles.axis} aria-hidden="true">
@@ -77,6 +77,9 @@ function Alert({ alert, range, moment }: { alert: AlertView; range: TimeRange; m
   const state = alertStateAt(alert, moment.now)
   const labels = Object.entries(alert.labels).filter(([name]) => name !== 'alertname')
   const summary = alert.annotations['summary'] ?? alert.annotations['description'] ?? ''
+  const spans = alert.spans.filter(
+    ({ state, from, to }) => state !== 'inactive' && from <= range.to && (to ?? moment.end) >= range.from,
+  )
   return (
     <li className={styles.alert}>
       <header>
@@ -91,29 +94,28 @@ function Alert({ alert, range, moment }: { alert: AlertView; range: TimeRange; m
         ))}
       </p>
       {summary !== '' && <p>{summary}</p>}
-      <div className={styles.track}>
-        {alert.spans
-          .filter(({ state, from, to }) => state !== 'inactive' && from <= range.to && (to ?? moment.end) >= range.from)
-          .map(({ state, from, to, seq, value }) => {
-            const until: Ns = to ?? moment.end
-            const title = `${state} from ${clockText(from)} for ${durationText(until - from)}, value ${value}`
-            return (
-              <button
-                key={seq}
-                type="button"
-                title={title}
-                aria-label={`Return to ${title}`}
-                data-state={state}
-                style={{
-                  left: `${shareOf(range, from)}%`,
-                  width: `${Math.max(0.5, shareOf(range, until) - shareOf(range, from))}%`,
-                }}
-                onClick={() => ui.getState().select(seq, from)}
-              >
-                {state}
-              </button>
-            )
-          })}
+      {spans.length === 0 && <p>Not active in this time range. Zoom out on the time bar to see when it was.</p>}
+      <div className={styles.track} hidden={spans.length === 0}>
+        {spans.map(({ state, from, to, seq, value }) => {
+          const until: Ns = to ?? moment.end
+          const title = `${state} from ${clockText(from)} for ${durationText(until - from)}, value ${value}`
+          return (
+            <button
+              key={seq}
+              type="button"
+              title={title}
+              aria-label={`Return to ${title}`}
+              data-state={state}
+              style={{
+                left: `${shareOf(range, from)}%`,
+                width: `${Math.max(0.5, shareOf(range, until) - shareOf(range, from))}%`,
+              }}
+              onClick={() => ui.getState().select(seq, from)}
+            >
+              {state}
+            </button>
+          )
+        })}
         <i style={{ left: `${shareOf(range, moment.now)}%` }} />
       </div>
     </li>

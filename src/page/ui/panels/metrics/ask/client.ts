@@ -15,6 +15,11 @@ export interface Log {
 const PIECE = 1000
 /** An expression that takes longer, in ms, is given up. */
 const TIMEOUT_MS = 10_000
+const TOO_LONG: Failure = {
+  error: 'this takes too long',
+  place: null,
+  help: 'Ask for fewer series, or zoom in on the time bar.',
+}
 
 /** Asks a worker, which it keeps informed of one log. */
 export class MetricsClient {
@@ -25,29 +30,27 @@ export class MetricsClient {
   #told = { events: 0, requests: 0 }
   #telling: Promise<void> = Promise.resolve()
 
-  async ask<Q extends Question | Questions>(question: Q, log: Log): Promise<Answer<Q>> {
+  /** Resolves to null if the worker ends first, because the panel was hidden or shows another log. */
+  async ask<Q extends Question | Questions>(question: Q, log: Log): Promise<Answer<Q> | null> {
     this.#telling = this.#telling.then(() => this.#tell(log))
     await this.#telling
+    if (this.#worker === null) return null
     const id = ++this.#last
-    return new Promise<Answer<Q>>((resolve) => {
+    return new Promise<Answer<Q> | null>((resolve) => {
       const giveUp = setTimeout(() => {
-        const answer: Failure = {
-          error: 'this takes too long',
-          place: null,
-          help: 'Ask for fewer series, or zoom in on the time bar.',
-        }
-        this.end(answer)
+        this.end(TOO_LONG)
       }, TIMEOUT_MS)
       this.#waiting.set(id, (answer) => {
         clearTimeout(giveUp)
-        resolve(answer as Answer<Q>)
+        const isForEach = answer === TOO_LONG && question.kind === 'all'
+        resolve((isForEach ? question.questions.map(() => answer) : answer) as Answer<Q> | null)
       })
       this.#post({ id, question })
     })
   }
 
   /** Whoever still waits gets this answer. A further question starts another worker. */
-  end(answer: Failure = { error: 'the panel was closed', place: null, help: '' }): void {
+  end(answer: Failure | null = null): void {
     this.#worker?.terminate()
     this.#worker = null
     this.#log = null

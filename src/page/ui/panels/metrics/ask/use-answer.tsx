@@ -27,10 +27,11 @@ export function useAnswer<Q extends Question | Questions>(
   const [known, setKnown] = useState<{ of: string; answer: Answer<Q> } | null>(null)
   const latest = useRef({ key, question, log })
   latest.current = { key, question, log }
-  const state = useRef({ isAsking: false, timer: 0, asked: -Infinity, of: '', version: -1 })
+  const state = useRef({ isHidden: false, isAsking: false, timer: 0, asked: -Infinity, of: '', version: -1 })
 
   useEffect(() => {
     const now = state.current
+    now.isHidden = false
     const ask = async () => {
       now.timer = 0
       const { key, question, log } = latest.current
@@ -39,19 +40,22 @@ export function useAnswer<Q extends Question | Questions>(
       Object.assign(now, { isAsking: true, asked: performance.now(), of: key, version })
       const answer = await client.ask(question, log)
       now.isAsking = false
-      setKnown({ of: key, answer })
+      if (answer === null) now.version = -1
+      else setKnown({ of: key, answer })
       soon()
     }
     const soon = () => {
-      if (now.isAsking || now.timer !== 0) return
+      if (now.isHidden || now.isAsking || now.timer !== 0) return
       const isNew = expressionIn(latest.current.key) !== expressionIn(now.of)
       now.timer = window.setTimeout(() => void ask(), isNew ? 0 : Math.max(0, now.asked + PAUSE - performance.now()))
     }
     soon()
   }, [client, key, moment.events, moment.version])
+  // A hidden panel keeps its state, and runs its effects again when it is shown.
   useEffect(
     () => () => {
       clearTimeout(state.current.timer)
+      Object.assign(state.current, { isHidden: true, timer: 0 })
     },
     [],
   )
@@ -62,7 +66,7 @@ export function useAnswer<Q extends Question | Questions>(
 const expressionIn = (key: string): string => key.replace(/"(?:from|to|at|step)":[\d.]+,?/g, '')
 
 /** Asks once, for what is needed only where somebody acts. */
-export function useAsk(moment: Moment): <Q extends Question>(question: Q) => Promise<Answer<Q>> {
+export function useAsk(moment: Moment): <Q extends Question>(question: Q) => Promise<Answer<Q> | null> {
   const client = useContext(ClientContext)!
   const log: Log = { events: moment.events, view: useWholeView(traces, moment) }
   const latest = useRef(log)

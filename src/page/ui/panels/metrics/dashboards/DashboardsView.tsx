@@ -105,7 +105,7 @@ function DashboardView({ given, moment }: { given: GrafanaDashboard; moment: Mom
       )}
       {panels.length === 0 && (
         <EmptyState icon={<LayoutDashboard />} title="This dashboard is empty">
-          {given.file}
+          {`Add panels to ${given.file}, then run the lab again.`}
         </EmptyState>
       )}
     </>

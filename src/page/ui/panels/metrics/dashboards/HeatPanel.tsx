@@ -9,6 +9,7 @@ import { useSize } from '../../parts/use-size.ts'
 import { tickText } from '../../timebar/draw.ts'
 import { ticks } from '../../timebar/scale.ts'
 import { useTimeKeys, placeAt } from '../../charts/crosshair.tsx'
+import { NoData } from '../../charts/NoData.tsx'
 import { TimeTable } from '../../charts/TimeTable.tsx'
 import { CHART_COLOURS } from '../../charts/plot.ts'
 import type { PanelSeries } from './use-panel-data.ts'
@@ -26,13 +27,28 @@ const FONT_PX = 10
 const FOOT = 16
 
 /** How many values fell where over time: the more, the darker. */
-export function HeatPanel({ label, series, range, moment, height, isTable }: HeatProps) {
+export function HeatPanel(props: HeatProps) {
+  const heat = useMemo(() => heatOf(props.series), [props.series])
+  if (heat.most > 0) return <Heatmap {...props} {...heat} />
+  return <NoData>Nothing was counted in this time range. Send some requests, or zoom out on the time bar.</NoData>
+}
+
+function Heatmap({
+  label,
+  series,
+  range,
+  moment,
+  height,
+  isTable,
+  buckets,
+  counts,
+  most,
+}: HeatProps & ReturnType<typeof heatOf>) {
   const frame = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const { width } = useSize(frame)
   const colours = useColours(CHART_COLOURS)
   const times = series[0]?.times ?? []
-  const { buckets, counts, most } = useMemo(() => heatOf(series), [series])
   useLayoutEffect(() => {
     const ctx = width === 0 || canvas.current === null ? null : cleared(canvas.current, width, height)
     if (ctx === null) return

@@ -3,7 +3,9 @@ import { useEffect, useRef, useState, type RefObject } from 'react'
 import { interpolate } from '../../../../../views/metrics/grafana/interpolate.ts'
 import { textOf } from '../../../../../views/metrics/grafana/json.ts'
 import type { Panel } from '../../../../../views/metrics/grafana/panel.ts'
-import { EmptyState, IconButton, Skeleton } from '../../../design/index.ts'
+import { whyNoValues } from '../../../../../views/metrics/no-values.ts'
+import { IconButton, Skeleton } from '../../../design/index.ts'
+import { NoData } from '../../charts/NoData.tsx'
 import { Problem } from '../explore/Problem.tsx'
 import type { Shown } from './context.ts'
 import styles from './dashboards.module.css'
@@ -23,7 +25,7 @@ export function PanelFrame({ panel, shown }: { panel: Panel; shown: Shown }) {
   const isVisible = useIsVisible(frame)
   const data = usePanelData(panel, shown, isVisible)
   const [isTable, setTable] = useState(false)
-  const hasTable = (panel.kind === 'timeseries' || panel.kind === 'heatmap') && data.series.length > 0
+  const hasTable = (panel.kind === 'timeseries' || panel.kind === 'heatmap') && whyNoValues(data.series) === null
   const title = interpolate(panel.title, shown.variables, { interval: 0, scrape: 0, from: 0, to: 0, epoch: 0 })
   return (
     <section
@@ -70,7 +72,7 @@ export function PanelFrame({ panel, shown }: { panel: Panel; shown: Shown }) {
 function Content({
   panel,
   title,
-  data: { series, failures, isWaiting },
+  data: { series, failures, hint, isWaiting },
   shown: { range, moment },
   isTable,
 }: {
@@ -83,7 +85,7 @@ function Content({
   if (panel.kind === 'text') return <p className={styles.text}>{textOf(panel.options['content'])}</p>
   if (series.length === 0) {
     if (isWaiting) return <Skeleton label={`${title} is loading`} />
-    return failures.length > 0 ? null : <EmptyState title="No data">{emptyText(panel)}</EmptyState>
+    return failures.length > 0 ? null : <NoData>{emptyText(panel, hint)}</NoData>
   }
   const height = Math.max(110, panel.h * ROW - AROUND)
   const named = { ...panel, title }
@@ -110,12 +112,12 @@ function Content({
   }
 }
 
-function emptyText({ targets }: Panel): string {
-  if (targets.length === 0) return 'This panel has no query.'
+function emptyText({ targets }: Panel, hint: string): string {
+  if (targets.length === 0) return 'This panel has no query. Add one to its "targets" in the dashboard’s file.'
   const isShort = targets.some(({ expression }) => /\[\$\{?__interval\b/.test(expression))
   return isShort
     ? 'A rate needs at least two values: write $__rate_interval instead of $__interval.'
-    : 'No series matches its query in this time range.'
+    : hint || 'No series matches its query in this time range.'
 }
 
 /** A panel asks nothing before it comes into view. */

@@ -22,6 +22,8 @@ export interface PanelSeries {
 export interface PanelData {
   series: PanelSeries[]
   failures: { query: string; expression: string; failure: Failure }[]
+  /** Why the first query that has no result has none; '' if all have one. */
+  hint: string
   isWaiting: boolean
   expressions: string[]
 }
@@ -45,13 +47,15 @@ export function usePanelData(panel: Panel, shown: Shown, isVisible: boolean): Pa
   const answered = useMemo(() => {
     const answers = [...(answer ?? NO_DATA)] as NonNullable<typeof answer>
     const [series, failures]: [PanelSeries[], PanelData['failures']] = [[], []]
+    let hint = ''
     for (const { target, question, failure, expression } of asked) {
       const one = question ? answers.shift() : undefined
       const wrong = failure ?? (one && hasFailed(one) ? one : null)
       if (wrong) failures.push({ query: target.id, expression, failure: wrong })
       else if (one) series.push(...seriesOf(one, target))
+      if (one && 'hint' in one) hint ||= one.hint
     }
-    return { series, failures }
+    return { series, failures, hint }
   }, [answer, asked.map(({ expression }) => expression).join('\n')])
   return {
     ...answered,

@@ -1,3 +1,6 @@
+import { isAlerting } from '../../../../../contract/rules.ts'
+import { processesOf } from '../../../../../contract/lab.ts'
+import { useRun } from '../../../../stores/index.ts'
 import styles from './explore.module.css'
 
 const OF_NETWORK: readonly [string, string][] = [
@@ -19,12 +22,17 @@ const OF_PROMETHEUS: readonly [string, string][] = [
 
 /** Where nothing has been asked yet. */
 export function Examples({ source, onChoose }: { source: string; onChoose(expression: string): void }) {
+  const server = useRun((run) => run.lab)?.services.find((service) => processesOf(service).includes(source))
+  const rules = server?.prometheus?.groups.flatMap((group) => group.rules) ?? []
+  const recorded = [...new Set(rules.flatMap((rule) => (isAlerting(rule) ? [] : [rule.record])))]
+  const examples =
+    source === '' ? OF_NETWORK : [...recorded.map((name) => ['Recording rule', name] as const), ...OF_PROMETHEUS]
   return (
     <div className={styles.examples}>
       <p>Nothing has been asked yet. Write an expression, or begin with one of these:</p>
       <ul>
-        {(source === '' ? OF_NETWORK : OF_PROMETHEUS).map(([title, expression]) => (
-          <li key={title}>
+        {examples.map(([title, expression]) => (
+          <li key={expression}>
             <button type="button" onClick={() => onChoose(expression)}>
               <span>{title}</span>
               <code>{expression}</code>

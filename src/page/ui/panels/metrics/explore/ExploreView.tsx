@@ -1,18 +1,18 @@
-import { ChartNoAxesCombined } from 'lucide-react'
 import { useId, useMemo } from 'react'
 import { SECOND, type Ns } from '../../../../../lib/time.ts'
 import { hasFailed, type Question, type RangeAnswer } from '../../../../../views/metrics/questions.ts'
 import { tellingNames } from '../../../../../views/metrics/series-names.ts'
 import { plainText } from '../../../../../views/metrics/units.ts'
 import { clockText, countText, type TimeRange } from '../../../../../views/reducers/index.ts'
-import { EmptyState } from '../../../design/index.ts'
 import type { Moment } from '../../shared-state/moment.ts'
 import { Chips, SelectField } from '../../parts/fields.tsx'
 import { ticks } from '../../timebar/scale.ts'
 import { useAnswer } from '../ask/use-answer.tsx'
+import { NoData } from '../../charts/NoData.tsx'
 import { RangeChart } from '../../charts/RangeChart.tsx'
 import type { Line } from '../../charts/TimeChart.tsx'
 import { useMemory } from '../memory.ts'
+import type { ViewProps } from '../view.ts'
 import { useShownRange } from '../../charts/shown-range.ts'
 import { Examples } from './Examples.tsx'
 import styles from './explore.module.css'
@@ -21,7 +21,8 @@ import { Problem } from './Problem.tsx'
 import { QueryField } from './QueryField.tsx'
 import { chosenOf, isExperimental, useSources } from './sources.ts'
 
-const HEIGHT = 220
+/** What the query and the legend take, in px. */
+const AROUND = 92
 /** More lines nobody tells apart. */
 const MOST = 40
 
@@ -29,7 +30,7 @@ const MOST = 40
 const stepOf = ({ from, to }: TimeRange): Ns => Math.max(SECOND, ticks({ from, to }, 200).step)
 
 /** PromQL over what the lab's Prometheus has written down, or over the requests as the network saw them. */
-export function ExploreView({ moment }: { moment: Moment }) {
+export function ExploreView({ moment, height }: ViewProps) {
   const [{ expression, isTable, source: wanted }, remember] = useMemory()
   const sources = useSources(moment)
   const source = chosenOf(sources, wanted)
@@ -69,17 +70,15 @@ export function ExploreView({ moment }: { moment: Moment }) {
       {failure !== null && <Problem id={problem} failure={failure} expression={expression} />}
       {answer !== null && !hasFailed(answer) && (
         <>
-          {answer.hint !== '' && (
-            <EmptyState icon={<ChartNoAxesCombined />} title="No data">
-              {answer.hint}
-            </EmptyState>
-          )}
+          {answer.hint !== '' && <NoData>{answer.hint}</NoData>}
           {answer.remarks.map((text) => (
             <p key={text} className={styles.remark}>
               {text}
             </p>
           ))}
-          {'times' in answer && answer.series.length > 0 && <Graph answer={answer} range={range} moment={moment} />}
+          {'times' in answer && answer.series.length > 0 && (
+            <Graph answer={answer} range={range} moment={moment} height={height} />
+          )}
           {'rows' in answer && answer.rows.length > 0 && (
             <>
               <p className={styles.remark}>{`At ${clockText(moment.now)}`}</p>
@@ -126,11 +125,8 @@ function Graph({
   answer: { times, series },
   range,
   moment,
-}: {
-  answer: RangeAnswer
-  range: TimeRange
-  moment: Moment
-}) {
+  height,
+}: ViewProps & { answer: RangeAnswer; range: TimeRange }) {
   const lines = useMemo((): Line[] => {
     const names = tellingNames(series.map(({ labels }) => labels))
     return series.slice(0, MOST).map(({ values }, i) => ({ name: names[i]!, values }))
@@ -145,7 +141,7 @@ function Graph({
         range={range}
         moment={moment}
         format={plainText}
-        height={HEIGHT}
+        height={Math.max(100, Math.min(400, height - AROUND))}
       />
       {series.length > MOST && (
         <p

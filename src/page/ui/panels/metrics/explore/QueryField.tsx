@@ -52,7 +52,7 @@ export function QueryField({
     const id = ++asked.current
     const found = await ask({ kind: 'complete', source, text, cursor, at: moment.end })
     // Whoever has gone on typing has asked for others.
-    if (hasFailed(found) || id !== asked.current) return
+    if (found === null || hasFailed(found) || id !== asked.current) return
     setCompletion(found)
     setChosen(-1)
   }

@@ -1,41 +1,72 @@
-import { ChartNoAxesCombined } from 'lucide-react'
-import { callsByService } from '../../../../../views/metrics/service-calls.ts'
+import { useMemo } from 'react'
+import { callsOf } from '../../../../../views/metrics/service-calls.ts'
+import { figuresIn } from '../../../../../views/metrics/service-rates.ts'
+import { serviceRows, type ServiceRow } from '../../../../../views/metrics/service-table.ts'
 import { traces } from '../../../../../views/reducers/index.ts'
-import { EmptyState } from '../../../design/index.ts'
-import { useWholeView, type Moment } from '../../shared-state/moment.ts'
-import { useShownRange, windowOf } from '../../charts/shown-range.ts'
-import { ServiceRow } from './ServiceRow.tsx'
+import { NoData } from '../../charts/NoData.tsx'
+import { useWholeView } from '../../shared-state/moment.ts'
+import { useMemory } from '../memory.ts'
+import type { ViewProps } from '../view.ts'
+import { rangeText, useChosenRange } from './range.ts'
+import { ServiceCharts } from './ServiceCharts.tsx'
 import styles from './services.module.css'
+import { ServiceTable } from './ServiceTable.tsx'
 
-/** Rate, errors and duration of each service, from what the network saw. */
-export function ServicesView({ moment }: { moment: Moment }) {
+/** In px: a row of the table, and the headings and margins around a chart. */
+const ROW = 25
+const AROUND = 26
+
+/** Rate, errors and duration of all services, from what the network saw, and the charts of one of them. */
+export function ServicesView({ moment, height }: ViewProps) {
   const view = useWholeView(traces, moment)
-  const range = useShownRange(moment.end)
-  const services = callsByService(view)
+  const [{ service: wanted }] = useMemory()
+  const { range, drawn } = useChosenRange(moment)
+  const rows = useMemo(
+    () => serviceRows(view, range ?? { from: 0, to: 0 }, moment.past ? null : moment.end),
+    [view, range, moment],
+  )
+  if (rows.length === 0)
+    return (
+      <NoData title="No requests yet">
+        Send a request to a service. Once it has ended, this table shows how many requests each service gets, how many
+        fail, and how long they take.
+      </NoData>
+    )
+  if (range === null && moment.past)
+    return <NoData title="No request had ended by this moment">Move the time bar on, or choose “Whole run”.</NoData>
+  const { service, values } = rows.find((row) => row.service === wanted) ?? firstBusy(rows)
+  const calls = callsOf(view).services.find((one) => one.service === service)
   const inside = new Set(view.services.values())
   const silent = [...view.services]
-    .filter(([process, service]) => !view.servers.has(process) && !services.some((calls) => calls.service === service))
-    .map(([, service]) => service)
-  if (services.length === 0)
-    return (
-      <EmptyState icon={<ChartNoAxesCombined />} title="No requests yet">
-        Send some to see how many each service gets per second, how many fail, and how long they take.
-      </EmptyState>
-    )
+    .filter(([process, name]) => !view.servers.has(process) && !rows.some((row) => row.service === name))
+    .map(([, name]) => name)
   return (
     <div className={styles.services}>
-      {services.map((calls) => (
-        <ServiceRow
-          key={calls.service}
+      <ServiceTable
+        caption={range === null ? 'Services' : `Services from ${rangeText(range)}`}
+        rows={rows}
+        inside={inside}
+        selected={service}
+      />
+      {calls && range && values.requests! > 0 ? (
+        <ServiceCharts
           calls={calls}
-          count={calls.ended.length}
-          isOutside={!inside.has(calls.service)}
-          range={range}
-          window={windowOf(range)}
+          range={drawn && figuresIn(calls, drawn).requests > 0 ? drawn : range}
           moment={moment}
+          height={Math.max(84, Math.min(240, height - (rows.length + 1) * ROW - AROUND))}
         />
-      ))}
-      {silent.length > 0 && <p className={styles.silent}>{`No requests yet: ${[...new Set(silent)].join(', ')}.`}</p>}
+      ) : (
+        <NoData title={`No request to ${service} ended in this range`}>Send one, or choose another range.</NoData>
+      )}
+      <p className={styles.note}>
+        {silent.length > 0 && `No requests yet: ${[...new Set(silent)].join(', ')}. `}
+        Durations are as callers saw them. Highlighted: errors, a p95 or p99 far above the service’s own median, and a
+        rate or median far above that of the other services.
+      </p>
     </div>
   )
 }
+
+/** A single request, such as the one that starts a load generator, makes a dull chart. */
+const firstBusy = (rows: readonly ServiceRow[]): ServiceRow =>
+  rows.find(({ values }) => values.requests! > 1) ?? rows.find(({ values }) => values.requests! > 0) ?? rows[0]!
