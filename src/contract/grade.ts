@@ -69,6 +69,8 @@ export const checkResultSchema = z.object({
   hint: z.string(),
   /** `seq` of the events in this check's world that show the failure, the most telling first. */
   events: z.array(z.int()),
+  /** [G29] The id of the request that the failure is about, if there is one. The first of `events` is its outcome. */
+  request: z.optional(z.string()),
   /** Virtual ns at which it failed (or ended). */
   at: z.number(),
   /** Hash of the log of this check's world. */

@@ -1,6 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { CheckResult } from '../../contract/grade.ts'
 import type { GradeWorld } from './advance-time.ts'
+import { namedRequest, type Failure } from './named-request.ts'
 
 /** The most events for one failing check. */
 const MAX_EVENTS = 24
@@ -21,6 +22,12 @@ function tellingEvents(events: readonly LabEvent[], lookedAt: number[]): number[
   for (const event of events) if (isBreakage(event)) told.add(event.seq)
   for (const event of events) if (event.kind === 'fault.arm') told.add(event.seq)
   return [...told].slice(0, MAX_EVENTS)
+}
+
+/** Orders the responses that a check still held: server errors and missing responses first, then the latest. */
+function likeliestFirst(events: readonly LabEvent[], held: readonly number[]): number[] {
+  const isError = (event: LabEvent | undefined) => event?.kind !== 'http.response' || event.status >= 500
+  return held.toSorted((a, b) => Number(isError(events[b])) - Number(isError(events[a])) || b - a)
 }
 
 /** If the check was examining no answer, the last one that arrived. */
@@ -57,13 +64,17 @@ const isBreakage = (event: LabEvent): boolean =>
   (event.kind === 'process.exit' && event.cause !== 'stop')
 
 /** What the reader of a failed check gets to see: a world's log, and the telling events in it. */
-export interface Shown extends Pick<CheckResult, 'events' | 'at' | 'hash'> {
+export interface Shown extends Pick<CheckResult, 'events' | 'request' | 'at' | 'hash'> {
   log: LabEvent[]
 }
 
-export const shownOf = ({ now, log }: Pick<GradeWorld, 'now' | 'log'>, lookedAt: number[] = []): Shown => ({
-  events: tellingEvents(log.events, lookedAt),
-  at: now,
-  hash: log.hash(),
-  log: [...log.events],
-})
+export function shownOf({ now, log }: Pick<GradeWorld, 'now' | 'log'>, failure?: Failure): Shown {
+  const named = failure && namedRequest(log.events, failure)
+  return {
+    events: tellingEvents(log.events, [...(named ? [named.seq] : []), ...likeliestFirst(log.events, failure?.lookedAt ?? [])]),
+    ...(named?.request === undefined ? {} : { request: named.request }),
+    at: now,
+    hash: log.hash(),
+    log: [...log.events],
+  }
+}

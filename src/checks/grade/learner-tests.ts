@@ -24,8 +24,8 @@ export class FirstFailure implements CheckListener {
 
   /** The log of a failed test arrives right after its result. */
   log(_id: string, _seed: number, log: LabEvent[]): void {
-    const { events, at, hash } = this.#last!
-    this.test ??= { events, at, hash, log }
+    const { events, request, at, hash } = this.#last!
+    this.test ??= { events, ...(request === undefined ? {} : { request }), at, hash, log }
   }
 }
 

@@ -15,8 +15,8 @@ interface Answered {
   seq: number
 }
 
-type Outcome = Extract<LabEvent, { kind: 'http.response' | 'http.failed' | 'client.failed' }>
-const isOutcome = (event: LabEvent): event is Outcome =>
+export type Outcome = Extract<LabEvent, { kind: 'http.response' | 'http.failed' | 'client.failed' }>
+export const isOutcome = (event: LabEvent): event is Outcome =>
   event.kind === 'http.response' || event.kind === 'http.failed' || event.kind === 'client.failed'
 
 /** How much longer than its own timeout to wait for a request. The kernel ends it exactly at the timeout. */

@@ -301,11 +301,12 @@ class Session {
     const world = this.#world
     const shown =
       world && (result.outcome === 'failed' || result.outcome === 'error')
-        ? (this.#shown ?? shownOf(world, lookedAt))
+        ? (this.#shown ?? shownOf(world, { ...result, lookedAt }))
         : null
     const whole = {
       ...result,
       events: (this.#shown ? null : this.#notStarted?.events) ?? shown?.events ?? [],
+      ...(shown?.request === undefined ? {} : { request: shown.request }),
       at: shown?.at ?? world?.now ?? 0,
       hash: shown?.hash ?? world?.log.hash() ?? '',
     }
@@ -331,7 +332,8 @@ class Session {
       shown: { at, hash },
     } = crash
     const words = { message: problem.split('\n')[0]!, explanation: [problem, ...log].join('\n'), hint: '' }
-    return { result: { ...result, ...words, outcome: 'failed', events, at, hash, notStarted }, shown: crash.shown }
+    const { request: _request, ...rest } = result
+    return { result: { ...rest, ...words, outcome: 'failed', events, at, hash, notStarted }, shown: crash.shown }
   }
 
   /** Why there is no verdict, or '' if there is one. */
