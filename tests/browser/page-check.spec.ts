@@ -1,5 +1,6 @@
-import { expect, test, type Page } from './test.ts'
-import { openFile, openLesson, openPanel, servicesReady, SLOW, typeAtStart } from './page.ts'
+import fs from 'node:fs'
+import { expect, test, type Locator, type Page } from './test.ts'
+import { openFile, openLesson, openPanel, replaceFile, servicesReady, SLOW, typeAtStart } from './page.ts'
 
 /** Runs checks in the page, with the real pytest in the real sandbox. */
 test.describe.configure({ timeout: 240_000 })
@@ -31,7 +32,7 @@ test('a check that fails leads to the moment in its own world', async ({ page })
   await expect(moment).toBeVisible(SLOW)
   await moment.click()
   await expect(page.getByText('Back to the run')).toBeVisible()
-  await expect(page.getByText(/^500 to you/).first()).toBeVisible()
+  await expect(page.getByTestId('response-status')).toHaveText('500 Internal Server Error')
   // [G23] The three checks that the starter passes earn nothing.
   await expect(page.getByText('7 failed, 0 of 20 points')).toBeVisible(SLOW)
   await openPanel(page, 'Checks')
@@ -40,6 +41,34 @@ test('a check that fails leads to the moment in its own world', async ({ page })
   // Checking again discards the failed check's world, so the panels return to the run instead of showing an empty log.
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(page.getByText('Back to the run')).toHaveCount(0, SLOW)
+})
+
+test('[U30] a failed check opens the request that it names, with its message and the exception', async ({ page }) => {
+  const lesson = '02-one-to-many/06-database'
+  const solution = fs.readFileSync(`lessons/${lesson}/solution/orders/main.py`, 'utf8')
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openLesson(page, `./#/lesson/${lesson}`)
+  await openFile(page, 'orders/main.py')
+  // Two correct 409s for the same path come before the request that fails.
+  await replaceFile(page, solution.replace('except httpx2.HTTPError', 'except httpx2.HTTPStatusError'))
+  await check(page).click()
+  await expect(page.getByText('3 of 4 checks pass').first()).toBeVisible(SLOW)
+  const shown = (locator: Locator) => expect(locator.filter({ visible: true })).toBeInViewport({ ratio: 1 })
+  const message = page.getByText('PUT /orders/b-5 got 500 Internal Server Error, expected 503').and(page.locator('p'))
+  const exception = page.getByText(/^httpx2\.ConnectError/)
+  await shown(message)
+  await shown(exception)
+  await page.getByRole('button', { name: /^Show the moment/ }).click()
+  await expect(page.getByTestId('request-line')).toContainText(/PUT \/orders\/b-5.*teapot/)
+  await shown(page.getByTestId('response-status').filter({ hasText: '500' }))
+  await shown(message)
+  await shown(exception)
+  await shown(page.getByRole('link', { name: 'orders/main.py, line 34' }))
+  await page.getByRole('button', { name: 'Open the logs' }).click()
+  await expect(page.getByRole('tab', { name: /^Logs/, selected: true })).toBeVisible()
+  await shown(message)
+  await page.getByRole('button', { name: 'Close and return to the checks' }).click()
+  await expect(page.getByRole('region', { name: 'Failed check' })).toHaveCount(0)
 })
 
 test('[G3] every check has its line from the start, and none moves while results come in', async ({ page }) => {

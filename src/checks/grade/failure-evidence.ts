@@ -71,7 +71,10 @@ export interface Shown extends Pick<CheckResult, 'events' | 'request' | 'at' | '
 export function shownOf({ now, log }: Pick<GradeWorld, 'now' | 'log'>, failure?: Failure): Shown {
   const named = failure && namedRequest(log.events, failure)
   return {
-    events: tellingEvents(log.events, [...(named ? [named.seq] : []), ...likeliestFirst(log.events, failure?.lookedAt ?? [])]),
+    events: tellingEvents(log.events, [
+      ...(named ? [named.seq] : []),
+      ...likeliestFirst(log.events, failure?.lookedAt ?? []),
+    ]),
     ...(named?.request === undefined ? {} : { request: named.request }),
     at: now,
     hash: log.hash(),

@@ -82,7 +82,7 @@ export interface UiState {
   /** Returns from the past to the present: the cursor follows the run again. */
   backToNow(): void
   /** Shows the world of a failed check in the panels, at the moment that explains the failure. */
-  showCheck(source: Omit<Extract<LogSource, { kind: 'check' }>, 'kind'>, t: Ns, seq?: number): void
+  showCheck(source: Omit<Extract<LogSource, { kind: 'check' }>, 'kind'>, t: Ns, seq?: number, panel?: PanelId): void
   /** Shows a run that the learner left in the panels, at its end. */
   showLeft(run: LeftRun): void
   setSending(request: SavedRequest, isQueued: boolean): void
@@ -151,13 +151,13 @@ export function createUi(): UiStore {
       setCursor: (cursor) => set({ cursor }),
       setRange: (range) => set({ range }),
       backToNow: () => set({ ...now, source: { kind: 'run' } }),
-      showCheck: (source, t, seq) =>
+      showCheck: (source, t, seq, panel = 'events') =>
         set({
           source: { kind: 'check', ...source },
           cursor: t,
           range: null,
           selectedSeq: seq ?? null,
-          panel: 'events',
+          panel,
           ...ask('panels'),
         }),
       showLeft: (run) => set({ ...now, source: { kind: 'left', run } }),

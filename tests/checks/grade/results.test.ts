@@ -96,7 +96,7 @@ def test_fixtures(lab, tmp_path, monkeypatch, capsys, caplog, recwarn, request, 
     expect(graded.of('test_fixtures')).toMatchObject({ outcome: 'passed', message: '' })
   })
 
-  it('points at the events that show it, most telling first', async () => {
+  it('[G29] points at the request and the events that show it, most telling first', async () => {
     const graded = await grade(TWO, {
       'checks/test_events.py': `
 def test_degrades(lab):
@@ -104,6 +104,32 @@ def test_degrades(lab):
     with lab.fault("down", to="payments"):
         answer = lab.get("http://orders:8001/o")
         assert answer.status == 200, "it was handed on"
+
+def three(lab):
+    good = lab.get("http://orders:8001/o")
+    with lab.fault("down", to="payments"):
+        bad = lab.get("http://orders:8001/o")
+    return good, bad, lab.get("http://orders:8001/o")
+
+def test_plain(lab):
+    good, bad, last = three(lab)
+    assert bad.ok
+
+def test_message(lab):
+    good, bad, last = three(lab)
+    is_fine = bad.ok
+    assert is_fine, f"GET /o got {bad.status}, expected 200"
+
+def test_helper(lab):
+    def expect(response):
+        if not response.ok:
+            raise AssertionError("it was handed on")
+    for response in three(lab):
+        expect(response)
+
+def test_no_request(lab):
+    responses = three(lab)
+    assert not lab.events("fault.arm"), "a fault was injected"
 `,
     })
     const result = graded.of('test_degrades')
@@ -116,6 +142,12 @@ def test_degrades(lab):
     )
     expect(result.at).toBe(log.at(-1)!.t)
     expect(result.hash).toMatch(/^[0-9a-f]{64}$/)
+    for (const name of ['test_plain', 'test_message', 'test_helper']) {
+      const { id, request, events } = graded.of(name)
+      expect(request, name).toBe('check-2')
+      expect(graded.logs.get(`${id}@1`)![events[0]!], name).toMatchObject({ request, status: 500 })
+    }
+    expect(graded.of('test_no_request')).not.toHaveProperty('request')
   })
 
   it('starts each check in a fresh world, from a checkpoint (C1)', async () => {

@@ -39,6 +39,8 @@ interface TabsProps<Id extends string> {
   hasMenu?: boolean
   /** Shown at the end of the row. */
   tools?: ReactNode
+  /** Shown between the row and whichever panel is selected. */
+  notice?: ReactNode
 }
 
 /** Tabs with panels. The component fills its container and scrolls inside. */
@@ -50,6 +52,7 @@ export function Tabs<Id extends string>({
   className,
   hasMenu,
   tools,
+  notice,
 }: TabsProps<Id>) {
   const base = useId()
   const list = useRef<HTMLDivElement>(null)
@@ -112,6 +115,7 @@ export function Tabs<Id extends string>({
         </div>
         {tools}
       </div>
+      {notice}
       {items
         .filter(({ id, keepsState }) => id === selected || (keepsState && used.includes(id)))
         .map(({ id, title, content }) => (

@@ -44,6 +44,7 @@ const LATER = {
   experiment: later('The experiment', async () => (await import('./experiment/ExperimentPanel.tsx')).ExperimentPanel),
 }
 
+const BANNER = later('The failed check', async () => (await import('./checks/CheckBanner.tsx')).CheckBanner)
 const FoldAhead = lazy(() => import('./traces/FoldAhead.tsx'))
 /** The tabs can do without this count if it fails to load. */
 const EntryCount = lazy(() => import('./logs/EntryCount.tsx').catch(() => ({ default: () => <></> })))
@@ -69,6 +70,7 @@ const PANEL_CONTENT: Record<PanelId, Pick<TabItem<PanelId>, 'content' | 'extra'>
 export function PanelDeck() {
   const { ui, experiments, lesson } = useLessonStores()
   const panel = useUi((state) => state.panel)
+  const isOfCheck = useUi((state) => state.source.kind === 'check')
   const has: Partial<Record<PanelId, boolean>> = {
     bus: useHasBus(),
     database: useHasDatabase(),
@@ -89,6 +91,7 @@ export function PanelDeck() {
     () =>
       whenIdle(() => {
         for (const id of wanted.split(',')) LATER[id as keyof typeof LATER].preload()
+        if (wanted.includes('checks')) BANNER.preload()
         setIdle(true)
       }, 5000),
     [wanted],
@@ -118,6 +121,7 @@ export function PanelDeck() {
         selected={items.some(({ id }) => id === panel) ? panel : 'requests'}
         hasMenu
         tools={<EnlargeButton part="panel" />}
+        notice={isOfCheck && panel !== 'checks' && <BANNER.Panel />}
         onSelect={select}
       />
       {isIdle && (

@@ -1,9 +1,11 @@
 import { Crosshair, Lightbulb, MessageCircleQuestion } from 'lucide-react'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import { logKey, useChecks, useLessonStores, type CheckSummary, type CheckUnderWay } from '../../../stores/index.ts'
-import { countText, clockText } from '../../../../views/reducers/index.ts'
+import { countText, clockText, exchanges } from '../../../../views/reducers/index.ts'
 import { Button, InlineCode, Mark } from '../../design/index.ts'
-import { TextWithLinks } from '../parts/TextWithLinks.tsx'
+import { ExceptionNote } from '../http/ExceptionNote.tsx'
+import { wholeView } from '../shared-state/moment.ts'
+import { FailureMessage } from './FailureMessage.tsx'
 import { FindPointOfNoReturn, PointOfNoReturn } from './PointOfNoReturn.tsx'
 import styles from './ChecksPanel.module.css'
 
@@ -19,7 +21,7 @@ export function CheckItem({ summary }: { summary: CheckSummary }) {
   const { outcome, points, cost } = summary
   const bad = isBad(outcome)
   return (
-    <li className={styles.item} data-outcome={outcome}>
+    <li className={styles.item} data-outcome={outcome} data-testid="check-result">
       <div className={styles.line}>
         <Line title={titleOf(summary)} outcome={outcome} points={points} cost={cost} />
       </div>
@@ -37,12 +39,17 @@ export function SameFailure({ summaries }: { summaries: readonly CheckSummary[] 
     ? { points: 0, cost: sum(({ cost }) => cost!) }
     : { points: sum(({ points }) => points) }
   return (
-    <li className={styles.item} data-outcome="failed">
+    <li className={styles.item} data-outcome="failed" data-testid="check-result">
       <div className={styles.line}>
         <Line title={`${summaries.length} checks failed for the same reason`} outcome="failed" {...worth} />
       </div>
       <div className={styles.why}>
-        <Reason message={shown.message} hint={shown.hint} />
+        <Reason result={shown} />
+        <div className={styles.actions}>
+          <ShowMoment result={shown} title={titleOf(first)} />
+          <AskAssistant summary={first} />
+        </div>
+        <Hint hint={shown.hint} />
         <Traceback result={shown} />
         <details>
           <summary>The {summaries.length} checks</summary>
@@ -55,10 +62,6 @@ export function SameFailure({ summaries }: { summaries: readonly CheckSummary[] 
             ))}
           </ul>
         </details>
-        <div className={styles.actions}>
-          <ShowMoment result={shown} title={titleOf(first)} />
-          <AskAssistant summary={first} />
-        </div>
       </div>
     </li>
   )
@@ -130,15 +133,20 @@ function Why({ summary }: { summary: CheckSummary }) {
   const failed = results.filter((result) => isBad(result.outcome)).map((result) => result.seed)
   return (
     <div className={styles.why}>
+      {(!summary.hidden || shown.notStarted) && <Reason result={shown} />}
       {shown.guard && <p className={styles.seeds}>A guard: this worked before your changes.</p>}
-      {results.length > 1 && (
+      {failed.length < results.length && (
         <p className={styles.seeds}>
-          {failed.length === results.length
-            ? `Failed in all ${results.length} runs`
-            : `Failed in ${failed.length} of ${results.length} runs (seed ${failed.join(', ')})`}
+          It fails only sometimes: in {failed.length} of {results.length} runs (seed {failed.join(', ')}).
         </p>
       )}
-      <Reason message={summary.hidden && !shown.notStarted ? '' : shown.message} hint={shown.hint} />
+      <div className={styles.actions}>
+        {!summary.hidden && <ShowMoment result={shown} title={summary.title} />}
+        {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
+        <AskAssistant summary={summary} />
+      </div>
+      {!summary.hidden && <PointOfNoReturn result={shown} title={summary.title} />}
+      <Hint hint={shown.hint} />
       <Traceback result={shown} />
       {!summary.hidden && !shown.notStarted && shown.explanation !== '' && (
         <details>
@@ -148,12 +156,6 @@ function Why({ summary }: { summary: CheckSummary }) {
           </pre>
         </details>
       )}
-      {!summary.hidden && <PointOfNoReturn result={shown} title={summary.title} />}
-      <div className={styles.actions}>
-        {!summary.hidden && <ShowMoment result={shown} title={summary.title} />}
-        {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
-        <AskAssistant summary={summary} />
-      </div>
     </div>
   )
 }
@@ -174,25 +176,32 @@ function AskAssistant({ summary }: { summary: CheckSummary }) {
   )
 }
 
-function Reason({ message, hint }: { message: string; hint: string }) {
+/** The message, and the exception behind the response that it is about. */
+function Reason({ result }: { result: CheckResult }) {
+  const log = useChecks((state) => state.logs.get(logKey(result.id, result.seed)))
+  const outcome = result.request === undefined ? undefined : log?.[result.events[0]!]
+  const exchange =
+    outcome?.kind === 'http.response' && outcome.status >= 500
+      ? wholeView(exchanges, log!).byId.get(outcome.exchange)
+      : undefined
   return (
     <>
-      {message !== '' && (
-        <p className={styles.message}>
-          <TextWithLinks text={message} />
-        </p>
-      )}
-      {hint !== '' && (
-        <details className={styles.hint} open>
-          <summary>
-            <Lightbulb aria-hidden /> Hint
-          </summary>
-          <p>
-            <InlineCode text={hint} />
-          </p>
-        </details>
-      )}
+      {result.message !== '' && <FailureMessage result={result} log={log} />}
+      {exchange && <ExceptionNote exchange={exchange} log={log!} />}
     </>
+  )
+}
+
+function Hint({ hint }: { hint: string }) {
+  return hint === '' ? null : (
+    <details className={styles.hint} open>
+      <summary>
+        <Lightbulb aria-hidden /> Hint
+      </summary>
+      <p>
+        <InlineCode text={hint} />
+      </p>
+    </details>
   )
 }
 
@@ -205,7 +214,7 @@ function Traceback({ result: { notStarted } }: { result: CheckResult }) {
   ) : null
 }
 
-/** Shows the failed check's world in the panels, at the event that explains the failure. */
+/** [U30] Shows the check's run in the panels: at the request that it is about, or else at the most telling event. */
 function ShowMoment({ result, title }: { result: CheckResult; title: string }) {
   const { ui } = useLessonStores()
   const log = useChecks((state) => state.logs.get(logKey(result.id, result.seed)))
@@ -213,11 +222,12 @@ function ShowMoment({ result, title }: { result: CheckResult; title: string }) {
   const first = result.events[0]
   const event = first === undefined ? undefined : log[first]
   const at = event?.t ?? result.at
+  const panel = result.request === undefined ? 'events' : 'requests'
   return (
     <Button
       size="sm"
       icon={<Crosshair aria-hidden />}
-      onPress={() => ui.getState().showCheck({ id: result.id, seed: result.seed, title }, at, event?.seq)}
+      onPress={() => ui.getState().showCheck({ id: result.id, seed: result.seed, title }, at, event?.seq, panel)}
     >
       Show the moment, {clockText(at)}
     </Button>

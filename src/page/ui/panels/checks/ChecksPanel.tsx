@@ -1,4 +1,5 @@
 import { CircleCheckBig, ListChecks } from 'lucide-react'
+import { useEffect, useRef } from 'react'
 import { GUARDS_EXPLAINED } from '../../../../contract/guards.ts'
 import {
   checksUnderWay,
@@ -21,6 +22,13 @@ export function ChecksPanel() {
   const { checks } = useLessonStores()
   const { status, results, expected, planned, failure, stale, putBack, verdict } = useChecks((state) => state)
   const problems = useRun((state) => state.problems)
+  const top = useRef<HTMLElement>(null)
+  const shownVerdict = useRef(verdict)
+  // A new verdict puts the failures first, so it is shown from the top.
+  useEffect(() => {
+    if (verdict !== null && verdict !== shownVerdict.current) top.current?.closest('[role=tabpanel]')?.scrollTo(0, 0)
+    shownVerdict.current = verdict
+  }, [verdict])
   const check = (title: string) => (
     <Button
       variant="primary"
@@ -49,7 +57,11 @@ export function ChecksPanel() {
   }
   const summaries = summariseChecks(results)
   const failing = summaries.filter((s) => s.outcome !== 'passed' && s.outcome !== 'skipped')
-  const order = [...failing, ...summaries.filter((s) => !failing.includes(s))]
+  // Hidden checks do not say why they failed, so they come after those that do.
+  const order = [
+    ...failing.toSorted((a, b) => Number(a.hidden) - Number(b.hidden)),
+    ...summaries.filter((s) => !failing.includes(s)),
+  ]
   const list = (
     <ul className={styles.list}>
       {byReason(order).map((same) =>
@@ -87,7 +99,7 @@ export function ChecksPanel() {
   const points = verdict ? verdict.points : null
   return (
     <div className={styles.panel}>
-      <header className={styles.head}>
+      <header ref={top} className={styles.head}>
         {status === 'running' ? (
           <Progress done={results.length} expected={expected} />
         ) : (

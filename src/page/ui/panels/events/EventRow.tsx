@@ -32,6 +32,7 @@ export const EventRow = memo(
       <div
         id={rowId(event.seq)}
         role="option"
+        data-testid="event"
         aria-selected={selected}
         aria-posinset={position}
         aria-setsize={size}

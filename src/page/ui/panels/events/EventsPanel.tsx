@@ -88,36 +88,40 @@ export function EventsPanel() {
             choices={[{ id: '', title: 'All processes' }, ...processes.map((id) => ({ id, title: whoText(id) }))]}
           />
         </div>
+        {moment.source.kind === 'run' && <StopField hasBus={hasBus} />}
       </div>
-      {moment.source.kind === 'run' && <StopField hasBus={hasBus} />}
-      {shown.length === 0 ? (
-        <EmptyState icon={<ListTree />} title="No results">
-          Select more kinds of events above.
-        </EmptyState>
-      ) : (
-        <VirtualList
-          label="Events"
-          role="listbox"
-          items={shown}
-          height={() => rowHeight}
-          layout={String(rowHeight)}
-          {...(at >= 0 ? { activeId: rowId(shown[at]!.seq) } : {})}
-          reveal={at >= 0 ? at : moment.live ? -1 : lastOf(shown, moment.count)}
-          onKey={onKey}
-          follow={moment.live}
-          row={(event, index) => (
-            <EventRow
-              event={event}
-              position={index + 1}
-              size={shown.length}
-              selected={event.seq === selected}
-              future={event.seq >= moment.count}
-              onSelect={choose}
+      <div className={styles.split}>
+        <div className={styles.list}>
+          {shown.length === 0 ? (
+            <EmptyState icon={<ListTree />} title="No results">
+              Select more kinds of events above.
+            </EmptyState>
+          ) : (
+            <VirtualList
+              label="Events"
+              role="listbox"
+              items={shown}
+              height={() => rowHeight}
+              layout={String(rowHeight)}
+              {...(at >= 0 ? { activeId: rowId(shown[at]!.seq) } : {})}
+              reveal={at >= 0 ? at : moment.live ? -1 : lastOf(shown, moment.count)}
+              onKey={onKey}
+              follow={moment.live}
+              row={(event, index) => (
+                <EventRow
+                  event={event}
+                  position={index + 1}
+                  size={shown.length}
+                  selected={event.seq === selected}
+                  future={event.seq >= moment.count}
+                  onSelect={choose}
+                />
+              )}
             />
           )}
-        />
-      )}
-      {at >= 0 && <EventDetails event={shown[at]!} onClose={() => ui.setState({ selectedSeq: null })} />}
+        </div>
+        {at >= 0 && <EventDetails event={shown[at]!} onClose={() => ui.setState({ selectedSeq: null })} />}
+      </div>
     </div>
   )
 }

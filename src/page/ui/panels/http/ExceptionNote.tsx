@@ -1,16 +1,23 @@
-import { useLessonStores } from '../../../stores/index.ts'
+import type { ReactNode } from 'react'
+import type { LabEvent } from '../../../../contract/events.ts'
 import { exceptionIn, logs, tracebackOf, type Exchange } from '../../../../views/reducers/index.ts'
-import { Button } from '../../design/index.ts'
-import { useMoment, useWholeView } from '../shared-state/moment.ts'
+import { wholeView } from '../shared-state/moment.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
 import { usePlaces } from '../parts/code-references.ts'
 import styles from './Responses.module.css'
 
 /** Names the exception that caused an error response, and the line that raised it. */
-export function ExceptionNote({ exchange }: { exchange: Exchange }) {
-  const { ui } = useLessonStores()
+export function ExceptionNote({
+  exchange,
+  log,
+  children,
+}: {
+  exchange: Exchange
+  log: readonly LabEvent[]
+  children?: ReactNode
+}) {
   const places = usePlaces()
-  const traceback = tracebackOf(exchange, useWholeView(logs, useMoment()))
+  const traceback = tracebackOf(exchange, wholeView(logs, log))
   if (traceback === null) return null
   const { process, text } = traceback
   const place = places(text, process).at(-1)
@@ -29,9 +36,7 @@ export function ExceptionNote({ exchange }: { exchange: Exchange }) {
         )}
         :
       </p>
-      <Button size="sm" variant="quiet" onPress={() => ui.getState().showLogs(process)}>
-        Open the logs
-      </Button>
+      {children}
       <code>{exceptionIn(text)}</code>
     </div>
   )

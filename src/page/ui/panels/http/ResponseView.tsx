@@ -9,7 +9,7 @@ import {
   type Exchange,
   type ExchangeLookup,
 } from '../../../../views/reducers/index.ts'
-import { Badge, classes, IconButton, Mark } from '../../design/index.ts'
+import { Badge, Button, classes, IconButton, Mark } from '../../design/index.ts'
 import { useMoment, useView } from '../shared-state/moment.ts'
 import { LongText } from '../parts/LongText.tsx'
 import { Calls } from './Calls.tsx'
@@ -35,7 +35,7 @@ export function ResponseView({
   caption: string
 }) {
   const { ui } = useLessonStores()
-  const { now, live, past, source } = useMoment()
+  const { now, live, past, source, events } = useMoment()
   const isPaused = useRun((run) => run.status === 'paused')
   const outcome = outcomeOf(sent, exchanges)
   const meaning = meaningOf(outcome)
@@ -74,7 +74,13 @@ export function ResponseView({
           <Mark meaning="injected" /> This response comes from {faultName(exchange.fault)}, not from {exchange.to}.
         </p>
       )}
-      {exchange && outcome.kind === 'answered' && outcome.status >= 500 && <ExceptionNote exchange={exchange} />}
+      {exchange && outcome.kind === 'answered' && outcome.status >= 500 && (
+        <ExceptionNote exchange={exchange} log={events}>
+          <Button size="sm" variant="quiet" onPress={() => ui.getState().showLogs(exchange.to)}>
+            Open the logs
+          </Button>
+        </ExceptionNote>
+      )}
       {response && <Content response={response} />}
       {exchange && <Calls exchange={exchange} exchanges={exchanges} />}
     </section>

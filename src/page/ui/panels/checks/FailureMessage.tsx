@@ -1,0 +1,47 @@
+import { useMemo } from 'react'
+import type { LabEvent } from '../../../../contract/events.ts'
+import type { CheckResult } from '../../../../contract/grade.ts'
+import { escapeBidi } from '../../../../lib/escape-bidi.ts'
+import { TextWithLinks } from '../parts/TextWithLinks.tsx'
+import { comparisonIn } from './comparison.ts'
+import { jsonDiff } from './json-diff.ts'
+import styles from './FailureMessage.module.css'
+
+/**
+ * A failed check's message. JSON values that it compares are shown as a diff; with `isBrief`, only the lines that
+ * differ.
+ */
+export function FailureMessage({
+  result: { message, request, events },
+  log,
+  isBrief = false,
+}: {
+  result: CheckResult
+  log: readonly LabEvent[] | undefined
+  isBrief?: boolean
+}) {
+  const outcome = request === undefined ? undefined : log?.[events[0]!]
+  const body = outcome?.kind === 'http.response' ? outcome.body.text : ''
+  const diff = useMemo(() => {
+    const comparison = comparisonIn(message, body)
+    return comparison && { message: comparison.message, lines: jsonDiff(comparison.expected, comparison.actual) }
+  }, [message, body])
+  const lines = diff?.lines.filter(({ side }) => !isBrief || side !== 'both')
+  return (
+    <>
+      <p className={styles.message} data-testid="check-message">
+        <TextWithLinks text={diff?.message ?? message} />
+      </p>
+      {lines && (
+        <ul className={styles.diff} aria-label="Expected and actual">
+          {lines.map(({ side, depth, text }, i) => (
+            <li key={i} data-side={side}>
+              <span>{side === 'both' ? '' : side}</span>{' '}
+              <code style={{ paddingLeft: `${isBrief ? 0 : 2 * depth}ch` }}>{escapeBidi(text)}</code>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  )
+}
