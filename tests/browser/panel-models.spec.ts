@@ -1,5 +1,7 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, test, type Page } from '@playwright/test'
+import type { EventOf, LabEvent } from '../../src/contract/events.ts'
+import type { TensorSample } from '../../src/contract/models.ts'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { DESKTOP, PHONE } from './page.ts'
@@ -64,6 +66,30 @@ test('[U37] the latest predictions come first, below the drift of each input', a
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
   await page.evaluate(() => window.stores.ui.getState().setCursor(50e9))
   await expect(latest).toContainText(/00:49\.\d+$|00:50\.000$/)
+})
+
+test('[U37] a run of many rows opens to show them, and a chart without data is left out', async ({ page }) => {
+  await open(page, 'seconds=4', 'Predictions')
+  await page.evaluate(() => {
+    const { run } = window.stores
+    const { events, clock, version } = run.getState()
+    const last = events.findLast(({ kind }) => kind === 'model.run') as EventOf<'model.run'>
+    const batch = (tensor: TensorSample) => ({
+      ...tensor,
+      shape: [100, ...tensor.shape.slice(1)],
+      values: Array.from({ length: 64 }, (_, i) => i),
+    })
+    const [inputs, outputs] = [last.inputs.map(batch), last.outputs.map(batch)]
+    ;(events as LabEvent[]).push({ ...last, seq: events.length, t: clock.now, rows: 100, inputs, outputs })
+    run.setState({ version: version + 1 })
+  })
+  await page.getByRole('button', { name: '100 rows' }).press('Enter')
+  await expect(page.getByRole('rowheader', { name: 'row 2', exact: true })).toBeVisible()
+  await expect(page.getByText(/^The log keeps the values of the first \d+ rows only/)).toBeAttached()
+  await page.screenshot({ path: test.info().outputPath('batch.png') })
+  await page.getByRole('button', { name: 'Versions and charts' }).click()
+  await expect(versions(page)).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Mean error' })).toHaveCount(0)
 })
 
 test('[I12] the versions are those of the moment in view', async ({ page }) => {

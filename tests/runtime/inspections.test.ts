@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest'
-import type { HostMessage } from '../../src/contract/runtime.ts'
+import type { HostMessage, Run } from '../../src/contract/runtime.ts'
 import { Inspections } from '../../src/runtime/client/inspections.ts'
+import { createHostRuntime } from '../../src/runtime/remote/index.ts'
+import { serveLine, type Joinable } from '../../src/runtime/remote/serve.ts'
+import { readText, toWire } from '../../src/runtime/remote/wire.ts'
+import { runRequest } from './labs.ts'
+import { Watched } from './watched.ts'
 
 it('[J43] a host that has not announced inspections is not asked for one', async () => {
   const posted: HostMessage[] = []
@@ -9,4 +14,19 @@ it('[J43] a host that has not announced inspections is not asked for one', async
   inspections.begin(undefined)
   expect(await asked).toEqual({ error: expect.stringContaining('too old') })
   expect(posted).toEqual([])
+})
+
+it('[J43] a host passes inspections on, for the page that started its run and for one that joins it', async () => {
+  const request = runRequest({ 'compose.yaml': 'services: {db: {image: postgres:17}}' }, { runId: 'run' })
+  const run: Partial<Run> = { inspect: async (process, { name }) => ({ error: `${process} ${name}` }) }
+  const host = { start: async () => run, current: () => ({ request, run, watch: () => () => {} }) }
+  const runtime = createHostRuntime(async ({ text }) => {
+    const served = serveLine(host as unknown as Joinable, (message) => queueMicrotask(() => text(toWire(message))))
+    return { send: (sent) => served.receive(readText(sent)), close: () => served.gone() }
+  })
+  const started = await runtime.start(request, new Watched().listener())
+  const joined = await runtime.attach(new Watched().listener())
+  expect(await started.inspect!('db', { name: 'a' })).toEqual({ error: 'db a' })
+  expect(await joined!.run.inspect!('db', { name: 'b' })).toEqual({ error: 'db b' })
+  runtime.dispose()
 })

@@ -153,7 +153,7 @@ function commandText(command: WorldCommand): string {
     case 'replay':
       return `let ${command.from.queue} read ${command.from.channel} again from ${command.from.offset}`
     case 'query':
-      return `query ${command.process}: ${firstLine(command.sql)}`
+      return `query ${command.database === undefined ? '' : `${command.database} on `}${command.process}: ${firstLine(command.sql)}`
     case 'cancel':
       return `cancel the query to ${command.process}`
     case 'socket':
