@@ -11,6 +11,7 @@ import { code, editorReady, LAPTOP, openFile, PHONE, replaceFile, typeAtStart } 
 import { expect, test, type Page } from './test.ts'
 
 const DRILL = '08-capstone/01-incident-drill'
+const PRACTICE = '08-capstone/03-practice-exam'
 const EXAM = '08-capstone/04-exam'
 /** KILLS=10 kills more tabs. */
 const KILLS = Number(process.env['KILLS'] ?? 2)
@@ -112,14 +113,14 @@ test('[U39] the diffs of a colleague’s deployment and of one’s own are still
   page,
 }) => {
   await page.setViewportSize(LAPTOP)
-  const lesson = await lessonOf(DRILL)
+  const lesson = await lessonOf(PRACTICE)
   const plan = Array.from({ length: 50 }, (_, seed) => planOf(lesson, { seed })).find(
-    ({ script }) => script.length > 0,
+    ({ tasks }) => tasks[0]!.deploy.length > 0,
   )!
   const file = plan.tasks[0]!.deploy[0]!.path
-  await page.goto(`./#/sitting/${DRILL}`)
+  await page.goto(`./#/sitting/${PRACTICE}`)
   await expect(page.getByText(/assumes that you know parts 1 to 7/)).toContainText('Resilience')
-  await begin(page, DRILL, plan.seed)
+  await begin(page, PRACTICE, plan.seed)
   await nextMail(page, plan.tasks[0]!)
   await button(page, `Diff of ${file}`).click()
   const dialog = page.getByRole('dialog', { name: /^A colleague deployed/ })
