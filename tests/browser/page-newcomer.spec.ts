@@ -69,7 +69,7 @@ async def health() -> dict:
   await servicesReady(page, 'orders')
   await page.locator('article a[data-request="Health"]').first().click()
   const notice = page.getByRole('region', { name: 'Code' }).getByRole('alert')
-  await expect(notice).toContainText('orders was ended: ran too long in health()', SLOW)
+  await expect(notice).toContainText('orders was ended: ran too long in health(). Does this loop ever end?', SLOW)
   // The notice appears only once.
   await expect(page.getByText('orders was ended')).toHaveCount(1)
   await openFile(page, 'compose.yaml')

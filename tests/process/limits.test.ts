@@ -102,7 +102,7 @@ describe('limits of a service', () => {
     )
     expect(ran).toMatchObject({
       code: 137,
-      detail: expect.stringContaining('keeps itself busy without letting time pass'),
+      detail: expect.stringContaining('keeps itself busy without letting time pass. Does this loop ever end?'),
     })
     expect(TESTED.ticks).toBeLessThanOrEqual(LIMITS.ticks)
   })

@@ -72,9 +72,9 @@ def _interrupted(_signal, frame):
         return
     place = user_frame(frame)
     where = f' in {place.f_code.co_name}()' if place is not None else ''
-    message = (f'ran too long{where} without coming back to its event loop: nothing else in this service could run. '
-               f'Its limit is {machine.host.budget() // 20_000} million turns of loops and calls, some seconds: '
-               'divide the work, with `await asyncio.sleep(0)` between its parts')
+    message = (f'ran too long{where}. Does this loop ever end? Nothing else in this service could run in that time. '
+               f'The limit is {machine.host.budget() // 20_000} million iterations and calls. If the loop ends, '
+               'break it up by calling `await asyncio.sleep(0)` every few rounds')
     report('stuck', message, place)
     machine.stuck = Stuck(message)
     raise machine.stuck

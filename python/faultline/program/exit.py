@@ -53,7 +53,7 @@ def _tell_livelock():
     loop = served_loop or (scheduler.loops[0] if scheduler.loops else None)
     busy = [handle for handle in list(loop._ready) if not handle._cancelled] if loop is not None else []
     frame = next((found for found in map(_frame_of, busy) if found is not None), None)
-    message = 'keeps itself busy without letting time pass: a loop awaits nothing that takes time (await asyncio.sleep(0)?)'
+    message = 'keeps itself busy without letting time pass. Does this loop ever end? If it is polling, give it a real delay'
     report('livelock', message, frame)
     print(f'RuntimeError: {message}', file=sys.stderr)
     return message
