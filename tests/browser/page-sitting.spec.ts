@@ -119,7 +119,7 @@ test('[U39] the diffs of a colleague’s deployment and of one’s own are still
   )!
   const file = plan.tasks[0]!.deploy[0]!.path
   await page.goto(`./#/sitting/${PRACTICE}`)
-  await expect(page.getByText(/assumes that you know parts 1 to 7/)).toContainText('Resilience')
+  await expect(page.getByText(/should already know parts 1 to 7/)).toContainText('Resilience')
   await begin(page, PRACTICE, plan.seed)
   await nextMail(page, plan.tasks[0]!)
   await button(page, `Diff of ${file}`).click()

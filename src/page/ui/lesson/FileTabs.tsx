@@ -55,7 +55,7 @@ function FileTab({ path, among }: { path: string; among: readonly string[] }) {
       >
         <span className={styles.label}>{shortName(path, among)}</span>
         {isChanged && (
-          <span className={styles.changed} title="You have edited this file" role="img" aria-label="edited">
+          <span className={styles.changed} title="Edited" role="img" aria-label="edited">
             <Pencil />
           </span>
         )}

@@ -15,8 +15,8 @@ export function Prerequisites({ lessonId }: { lessonId: string }) {
   const [first, last] = [earlier[0]!.order, earlier.at(-1)!.order]
   return (
     <p>
-      It assumes that you know {first === last ? `part ${first}` : `parts ${first} to ${last}`} of the course.{' '}
-      {isLoaded && (unfinished.length === 0 ? 'You have finished every lesson there.' : 'You have yet to finish: ')}
+      You should already know {first === last ? `part ${first}` : `parts ${first} to ${last}`} of the course.{' '}
+      {isLoaded && (unfinished.length === 0 ? 'You have finished every lesson there.' : 'Not finished yet: ')}
       {isLoaded &&
         unfinished.map(({ id, title }, i) => (
           <Fragment key={id}>
