@@ -16,7 +16,7 @@ test('the starter fails with a reason and a hint, the solution passes, also whil
   await check(page).click()
   await expect(page.getByText(/of 5 checks pass/).first()).toBeVisible(SLOW)
   await expect(page.getByText('failed').first()).toBeVisible()
-  await expect(page.getByText('Hint').first()).toBeVisible()
+  await expect(page.getByRole('tabpanel').getByText('Hint').first()).toBeVisible()
   await page.getByTestId('editor').locator('.view-lines').click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.insertText('\napp.get("/orders")(lambda: {"orders": ORDERS})')
