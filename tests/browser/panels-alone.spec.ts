@@ -200,7 +200,7 @@ test('[U37] the bus opens with its latest messages, and a partition shows its ow
 })
 
 test('a link is broken and mended by keyboard', async ({ page }) => {
-  await open(page, 'events=900&atonce=100&pace=paused')
+  await open(page, 'pane=1100px&events=900&atonce=100&pace=paused')
   const link = page.getByRole('button', { name: /^Link orders to payments/ })
   await link.focus()
   await page.keyboard.press('Enter')

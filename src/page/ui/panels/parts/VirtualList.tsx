@@ -143,7 +143,7 @@ export function VirtualList<T>({
     else if (offsets.of(reveal) < top.current) scrollTo(offsets.of(reveal))
     else if (offsets.of(reveal + 1) > top.current + room) scrollTo(offsets.of(reveal + 1) - room)
     else return
-    setPinned(size - room - top.current < NEAR_PX)
+    setPinned(!isAnchored && size - room - top.current < NEAR_PX)
     drawAgain()
   }, [reveal, view])
 
