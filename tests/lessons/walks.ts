@@ -441,7 +441,7 @@ export const WALKS: Record<string, Walk> = {
   },
   '05-observability/04-alerts': { start: ['send every-fourth-fails', 'send payments-is-fine'], solution: [] },
   '05-observability/05-culprit': {
-    start: ['send sixty-customers'],
+    start: ['send sixty-customers', 'send one-slow-purchase'],
     solution: [],
   },
   '06-serverless/01-functions': {

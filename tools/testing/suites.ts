@@ -22,6 +22,7 @@ export const QUICK = [
   ...['page-first', 'page-run', 'page-edit', 'page-check', 'page-keep', 'page-keys'].map(
     (name) => `tests/browser/${name}.spec.ts`,
   ),
+  'tests/browser/walk-sample.spec.ts',
   'tests/parity/sample.test.ts',
   'tests/parity/runner.test.ts',
   'tests/conformance/sample.test.ts',
@@ -57,6 +58,12 @@ const lessons = (part: string): Suite => ({
   name: `lessons-${part}`,
   files: [`tests/lessons/${part}.test.ts`],
   dependsOn: [...LAB, `lessons/${part}`, 'src/checks/grade', 'src/course/lesson', 'src/cli/check'],
+})
+
+const walks = (part: string): Suite => ({
+  name: `browser-walk-${part}`,
+  files: [`tests/browser/walk-${part}.spec.ts`],
+  dependsOn: [...LAB, ...PAGE, `lessons/${part}`, 'src/course/lesson', 'tests/browser/walk', 'tests/lessons/walks.ts'],
 })
 
 export const SUITES: Suite[] = [
@@ -314,6 +321,7 @@ export const SUITES: Suite[] = [
     files: ['tests/browser/page-lessons.spec.ts'],
     dependsOn: [...PAGE, 'lessons', 'src/course/lesson'],
   },
+  ...foldersIn('lessons').map(walks),
   {
     name: 'browser-editor',
     files: ['blocked', 'busy', 'early', 'edit*', 'k*', 'newcomer', 'python', 'room', 'trouble', 'undo'].map(

@@ -1,0 +1,3 @@
+import { playLessons } from './walk/play.ts'
+
+playLessons('01-rest-apis/02-errors')

@@ -1,0 +1,150 @@
+import type { JSHandle } from '@playwright/test'
+import type { WorldCommand } from '../../../src/contract/commands.ts'
+import type { LabEvent } from '../../../src/contract/events.ts'
+import type { Lesson } from '../../../src/contract/lesson.ts'
+import { MS, SECOND, type Ns } from '../../../src/lib/time.ts'
+import type { LessonStores } from '../../../src/page/stores/lesson-stores.ts'
+import { clockText } from '../../../src/views/reducers/units.ts'
+import { expect, type Page } from '../test.ts'
+
+export type ShownLesson = Pick<Lesson, 'prose' | 'requests' | 'faults' | 'steps' | 'solution'> & { isSitting: boolean }
+
+/** Longer than any response of the course takes, and than any lab needs to start. */
+const PATIENCE = 150 * SECOND
+
+/**
+ * The page's lab, with its clock in the test's hands. Virtual time passes only when the test says so, as it does in an
+ * experiment, so each click happens at the same moment on a fast machine and on a slow one.
+ */
+export class HeldLab {
+  readonly #page: Page
+  readonly #stores: JSHandle<LessonStores>
+  /** The events of this run that concern processes, and the learner's own requests. */
+  events: LabEvent[] = []
+  #read = 0
+  #now: Ns = 0
+
+  private constructor(page: Page, stores: JSHandle<LessonStores>) {
+    this.#page = page
+    this.#stores = stores
+  }
+
+  /** The page exposes nothing for tests, so this finds the stores among the props of the text's React ancestors. */
+  static async of(page: Page): Promise<HeldLab> {
+    const stores = await page.getByRole('article', { name: 'Lesson text' }).evaluateHandle((text) => {
+      interface Fiber {
+        return: Fiber | null
+        memoizedProps: { stores?: LessonStores } | null
+      }
+      let fiber = Object.entries(text).find(([key]) => key.startsWith('__reactFiber'))?.[1] as Fiber | null | undefined
+      while (fiber && fiber.memoizedProps?.stores?.run === undefined) fiber = fiber.return
+      if (!fiber) throw new Error('No LessonStoresProvider was found above the text.')
+      return fiber.memoizedProps!.stores!
+    })
+    return new HeldLab(page, stores)
+  }
+
+  lesson(): Promise<ShownLesson> {
+    return this.#stores.evaluate(({ lesson: { prose, requests, faults, steps = [], solution, sitting } }) => ({
+      prose,
+      requests,
+      faults,
+      steps,
+      solution,
+      isSitting: sitting !== undefined,
+    }))
+  }
+
+  /** Returns the learner's version of a file. */
+  file(path: string): Promise<unknown> {
+    return this.#stores.evaluate(({ workspace }, name) => workspace.getState().files[name], path)
+  }
+
+  /** Calls `press`, which starts a run, and lets time pass until the services are up. */
+  async start(press: () => Promise<void>): Promise<void> {
+    const before = await this.#stores.evaluate(({ run }) => {
+      run.setState({ driven: true, pace: { mode: 'paused' } })
+      return run.getState().runId
+    })
+    await press()
+    const failure = await this.#page.waitForFunction(
+      ([{ run }, old]) => {
+        const { runId, status, failure, problems } = run.getState()
+        if (runId === old || status === 'starting') return null
+        return { detail: status === 'paused' ? '' : (failure?.detail ?? problems[0]?.message ?? status) }
+      },
+      [this.#stores, before] as const,
+      { timeout: 180_000, polling: 50 },
+    )
+    const { detail } = (await failure.jsonValue())!
+    if (detail !== '') throw new Error(`the lab did not start: ${detail}`)
+    this.events = []
+    this.#read = this.#now = 0
+    await this.untilUp()
+  }
+
+  /** Lets time pass until each service with a port listens or has ended, and then for another second. */
+  async untilUp(): Promise<void> {
+    const servers = await this.#stores.evaluate(({ run }) =>
+      run.getState().lab!.services.flatMap((one) => (one.ports.length > 0 && !one.function ? [one.name] : [])),
+    )
+    const isUp = (service: string): boolean => {
+      const starts = this.events.filter((event) => event.kind === 'process.start' && event.service === service)
+      const latest = (process: string) => this.events.findLast((event) => event.process === process)!
+      return starts.length > 0 && starts.every(({ process }) => latest(process).kind !== 'process.start')
+    }
+    await this.until('the services did not come up', () => servers.every(isUp))
+    await this.pass(SECOND)
+  }
+
+  /** Lets time pass until the condition holds. The stretches grow with the wait, because the page draws each one. */
+  async until(otherwise: string, holds: () => boolean): Promise<void> {
+    const began = this.#now
+    do {
+      const waited = this.#now - began
+      if (waited >= PATIENCE) throw new Error(`${otherwise} within ${PATIENCE / SECOND} s of virtual time`)
+      await this.pass(waited === 0 ? 20 * MS : Math.max(100 * MS, waited / 2))
+    } while (!holds())
+  }
+
+  async pass(time: Ns): Promise<void> {
+    this.#now += Math.round(time)
+    const { events, count } = await this.#stores.evaluate(
+      async ({ run }, [t, from]) => {
+        await new Promise<void>((resolve, reject) => {
+          const look = (): void => {
+            const { clock, status, summary } = run.getState()
+            const isOver = status !== 'running' && status !== 'paused'
+            if (!isOver && (clock.now < t || clock.pace.mode !== 'paused')) return
+            leave()
+            if (isOver) reject(new Error(`the lab has stopped: ${summary?.detail ?? status}`))
+            else resolve()
+          }
+          const leave = run.subscribe(look)
+          run.getState().setPace({ mode: 'until', t })
+        })
+        const log = run.getState().events
+        const isWanted = (event: LabEvent): boolean =>
+          event.kind === 'command' ||
+          event.kind.startsWith('process.') ||
+          ('request' in event && event.request !== undefined)
+        return { events: log.slice(from).filter(isWanted), count: log.length }
+      },
+      [this.#now, this.#read] as const,
+    )
+    this.events.push(...events)
+    this.#read = count
+  }
+
+  /** Waits until the page shows the lab's present. It draws a busy lab with some delay. */
+  async drawn(): Promise<void> {
+    const clock = this.#page.locator('time[aria-label^="Virtual time"]')
+    await expect(clock, 'the page shows the present').toHaveText(clockText(this.#now))
+  }
+
+  /** Sends a command for which the text has no link, as an experiment would. */
+  async command(command: WorldCommand): Promise<void> {
+    await this.#stores.evaluate(({ run }, one) => run.getState().send(one), command)
+    await this.pass(100 * MS)
+  }
+}

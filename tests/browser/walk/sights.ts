@@ -1,0 +1,86 @@
+import type { PanelId } from '../../../src/contract/panels.ts'
+
+/** Something particular that the sentence around a link promises. */
+export interface Sight {
+  /** The panel or the request, and which of the text's links to it, counted from 1. */
+  link: string
+  nth?: number
+  /** Clicks the link once more after the solution's walk, instead of judging its first click. */
+  again?: true
+  /** Seconds of virtual time for which the learner reads on before the click. */
+  after?: number
+  /** What the sentence says to type into the panel's filter, and the buttons that it says to press there. */
+  filter?: string
+  press?: string[]
+  /** A selector, if the promise is about something besides the panel's usual content. */
+  at?: string
+  /** Text that has to be in view there. */
+  shows?: RegExp
+}
+
+export const testId = (id: string): string => `[data-testid="${id}"]`
+
+/** The real content of each panel that a lesson links to. */
+export const CONTENT: Partial<Record<PanelId, string>> = {
+  requests: testId('response-status'),
+  traces: testId('trace'),
+  metrics: testId('service-metrics'),
+  logs: testId('log-entry'),
+  events: testId('event'),
+  faults: '[aria-label="Active faults"]',
+  bus: testId('bus-message'),
+  database: testId('database-table'),
+  cost: testId('cost-figure'),
+  models: testId('prediction'),
+  checks: testId('check-result'),
+  experiment: '[role="tabpanel"] [aria-label="Steady state"]',
+}
+
+export const SIGHTS: Record<string, Sight[]> = {
+  '01-rest-apis/01-first-endpoint': [{ link: 'logs', shows: /POST \/orders/ }],
+  '01-rest-apis/02-errors': [{ link: 'order-two-cups', shows: /"total": 24/ }],
+  '01-rest-apis/07-versions': [{ link: 'logs', shows: /Client error '422/ }],
+  '02-one-to-many/02-concurrent-calls': [{ link: 'traces', shows: /teapot/ }],
+  '02-one-to-many/05-blocking-the-loop': [{ link: 'events', shows: /blocked/ }],
+  '02-one-to-many/06-database': [
+    { link: 'database', shows: /orders/ },
+    { link: 'database', again: true, at: testId('database-row'), shows: /b-1/ },
+  ],
+  '02-one-to-many/09-contract': [{ link: 'logs', shows: /KeyError/ }],
+  '03-event-driven/06-event-versions': [
+    { link: 'logs', shows: /I stop here/ },
+    { link: 'logs', nth: 2, shows: /sales.*I stop here/ },
+  ],
+  '04-resilience/01-timeouts': [
+    { link: 'show-an-order', shows: /"payment": "paid"/ },
+    { link: 'logs', shows: /(Connect|Read)Timeout/ },
+  ],
+  '04-resilience/06-first-chaos-experiment': [{ link: 'faults', at: '[aria-label="Active faults"] li' }],
+  '05-observability/01-logs': [{ link: 'logs', nth: 1, shows: /payment failed/ }],
+  '05-observability/03-traces': [{ link: 'traces', shows: /POST.*orders/ }],
+  '05-observability/04-alerts': [{ link: 'logs', after: 120, filter: 'ring', shows: /RING RING/ }],
+  '05-observability/05-culprit': [
+    { link: 'logs', shows: /payments is slow/ },
+    { link: 'metrics', after: 20, shows: /fraud.*\b[12]\.\d+\ss/ },
+    { link: 'traces', filter: 'teapot', shows: /purchases/ },
+    { link: 'logs', nth: 2, filter: 'judged', shows: /orders=\d+/ },
+  ],
+  '06-serverless/01-functions': [{ link: 'logs', shows: /REPORT/ }],
+  '06-serverless/02-at-least-once': [
+    { link: 'bus', nth: 2, after: 180, at: '[role="tabpanel"]', shows: /broken-orders/ },
+  ],
+  '06-serverless/04-concurrency-limit': [{ link: 'logs', shows: /packed/ }],
+  '06-serverless/05-cost': [
+    { link: 'cost', shows: /\$\d/ },
+    { link: 'logs', shows: /REPORT/ },
+  ],
+  '06-serverless/06-three-clouds': [{ link: 'logs', filter: 'TypeError', shows: /TypeError/ }],
+  '07-models/01-serving': [
+    { link: 'models', at: '[role="tabpanel"] thead', shows: /distance_km/ },
+    { link: 'models', nth: 2, shows: /5 rows/ },
+  ],
+  '08-capstone/01-incident-drill': [
+    { link: 'metrics', press: ['Dashboards'], at: '[role="tabpanel"]', shows: /What customers feel/ },
+    { link: 'logs', after: 10, filter: 'task=0', shows: /task=0/ },
+  ],
+}
