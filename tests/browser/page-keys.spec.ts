@@ -118,7 +118,7 @@ test('[U3] the keys of the page work after the editor has searched', async ({ pa
 test('pane sizes and the theme are remembered', async ({ page }) => {
   await openLesson(page)
   const handle = page.getByRole('separator', { name: 'Width of the lesson text' })
-  const width = async () => (await page.locator('[data-panel][id="prose"]').boundingBox())?.width ?? 0
+  const width = async () => (await page.locator('#pane-prose').boundingBox())?.width ?? 0
   const before = await width()
   await handle.focus()
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight')

@@ -28,6 +28,26 @@ test('[U9] the lab is below the code on a laptop, and beside it on a monitor', a
   expect((await boxOf(map(page))).x).toBeGreaterThanOrEqual(beside.x + beside.width)
 })
 
+test('[U9] a boundary can be dragged, and dragging it over the code changes to Watch', async ({ page }) => {
+  await withoutLab(page)
+  await openLesson(page)
+  const boundary = page.getByRole('separator', { name: 'Height of the code' })
+  const dragTo = async (y: number) => {
+    await boundary.hover()
+    await page.mouse.down()
+    await page.mouse.move(800, y, { steps: 3 })
+    await page.mouse.up()
+  }
+  await dragTo(500)
+  await page.reload()
+  await editorReady(page)
+  expect(Math.abs((await boxOf(boundary)).y - 500)).toBeLessThan(2)
+  await dragTo(60)
+  await expect(editor(page)).toBeHidden()
+  await chooseLayout(page, 'Write')
+  expect(Math.abs((await boxOf(boundary)).y - 500)).toBeLessThan(2)
+})
+
 test('[U9] the folded text is still folded on the next visit', async ({ page }) => {
   await withoutLab(page)
   await openLesson(page)
