@@ -4,14 +4,14 @@ import { canEdit, useLessonStores, useSettings, useUi, useWorkspace } from '../.
 import type { SidebarView } from '../../stores/ui.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { classes, Guard, IconButton, NOT_LOADED } from '../design/index.ts'
-import { whenIdle } from '../idle.ts'
+import { nextTask, whenIdle } from '../idle.ts'
 import { useIsPhone } from '../use-media-query.ts'
 import { countFiles, sidebarView } from './sidebar-view.ts'
 import styles from './Sidebar.module.css'
 
-/** Like the editor, the views wait for the text and the buttons to load. */
+/** The views wait for the text and the buttons to load, and let the editor's request go first. */
 const SidebarViews = lazy(() =>
-  new Promise<void>((resolve) => void whenIdle(resolve, 500)).then(() => import('./SidebarViews.tsx')),
+  new Promise<void>((resolve) => void whenIdle(resolve, 500)).then(nextTask).then(() => import('./SidebarViews.tsx')),
 )
 
 function useSidebarView(): SidebarView | null {

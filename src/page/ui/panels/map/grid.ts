@@ -1,4 +1,4 @@
-import { nextUint32, seedStream } from '../../../../lib/random.ts'
+import { nextUint32, type Words } from '../../../../lib/random.ts'
 import { LABEL_ON_LINE, sizeOf, type Box, type Density, type Edge, type Graph } from './boxes.ts'
 import { withDetour } from './detour.ts'
 import { cross, distance, passesThrough, type Point, type Size } from './geometry.ts'
@@ -139,7 +139,8 @@ function bestOrder(sizes: readonly Size[], links: readonly Link[], centres: read
       sizes.map(({ width, height }, i) => ({ x: centres[cells[i]!]!.x, y: centres[cells[i]!]!.y, width, height })),
       links,
     )
-  const random = seedStream(1, 'map')
+  // Any fixed state will do. Deriving one from a seed would load SHA-256 before the editor.
+  const random: Words = [1512911289, 1667253918, 3537717653, 1459042155]
   const swaps = Math.min(
     MOST_SWAPS,
     20 * cells.length ** 2,
