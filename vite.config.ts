@@ -4,6 +4,7 @@ import { ROOT } from './src/cli/system/paths.ts'
 import { REDOC } from './tools/redoc.ts'
 import { sharingAProcess } from './tools/testing/isolation.ts'
 import { runnerOf, testFiles } from './tools/testing/places.ts'
+import { accessibilityReport } from './tools/vite/accessibility-report.ts'
 import { anyCourse } from './tools/vite/any-course.ts'
 import { launcher } from './tools/vite/launcher.ts'
 import { lessons } from './tools/vite/lessons.ts'
@@ -41,6 +42,7 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react(),
     oneLanguage(),
+    accessibilityReport(),
     ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),
     preloadLesson(),
     sandboxWorker(),

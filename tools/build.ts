@@ -19,6 +19,7 @@ import { runStep, type Step } from './steps.ts'
 const FOLDERS = ['src', 'lessons', 'sandbox-templates', 'tools/vite', 'tools/host']
 const FILES = [
   'index.html',
+  'docs/teaching/ACCESSIBILITY.md',
   'vite.config.ts',
   'package-lock.json',
   'tools/build.ts',

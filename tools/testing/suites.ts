@@ -308,7 +308,7 @@ export const SUITES: Suite[] = [
   },
   {
     name: 'browser-looks',
-    files: ['tests/browser/page-a11y.spec.ts', 'tests/browser/page-touch.spec.ts'],
+    files: ['tests/browser/page-a11y*.spec.ts', 'tests/browser/page-touch.spec.ts'],
     dependsOn: PAGE,
   },
   {

@@ -33,3 +33,9 @@ declare module 'virtual:packages' {
   const packages: SitePackage[]
   export default packages
 }
+
+/** docs/teaching/ACCESSIBILITY.md as HTML. */
+declare module 'virtual:accessibility-report' {
+  const html: string
+  export default html
+}

@@ -36,6 +36,10 @@ const settingsSchema = z.object({
   wraps: z.boolean(),
   /** `auto` shows the file tree in all but the smallest projects. */
   fileTree: z.enum(['auto', 'shown', 'hidden']),
+  /** Shortcuts that are a single character work. Speech input can trigger them by accident. */
+  singleKeys: z.boolean(),
+  /** The editor gives its text to screen readers. A page cannot detect whether one is in use. */
+  screenReader: z.boolean(),
 })
 export type Settings = z.infer<typeof settingsSchema>
 export type Theme = Settings['theme']
@@ -59,6 +63,8 @@ export interface SettingsState extends Settings {
   setName(name: string): void
   setWraps(wraps: boolean): void
   setFileTree(fileTree: Settings['fileTree']): void
+  setSingleKeys(singleKeys: boolean): void
+  setScreenReader(screenReader: boolean): void
 }
 
 export type SettingsStore = StoreApi<SettingsState>
@@ -78,6 +84,8 @@ const DEFAULTS: Settings = {
   name: '',
   wraps: false,
   fileTree: 'auto',
+  singleKeys: true,
+  screenReader: false,
 }
 
 /** The number of addresses to keep. A host has a new one each time it starts. */
@@ -108,6 +116,8 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     setTyped: (typed) => set({ typed: [...typed] }),
     setName: (name) => set({ name }),
     setWraps: (wraps) => set({ wraps }),
+    setSingleKeys: (singleKeys) => set({ singleKeys }),
+    setScreenReader: (screenReader) => set({ screenReader }),
     setFileTree: (fileTree) => set({ fileTree }),
     allowHost: (address) =>
       set({ hosts: [...get().hosts.filter((other) => other !== address), address].slice(-KEPT_HOSTS) }),

@@ -20,6 +20,7 @@ const PartPage = lazy(async () => ({ default: (await around()).PartPage }))
 const PartReview = lazy(async () => ({ default: (await around()).PartReview }))
 const ProgressPage = lazy(async () => ({ default: (await around()).ProgressPage }))
 const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
+const AccessibilityPage = lazy(() => import('./pages/AccessibilityPage.tsx'))
 const SittingLoader = lazy(async () => ({ default: (await import('./sitting/SittingLoader.tsx')).SittingLoader }))
 const PlatformBar = lazy(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
 
@@ -127,6 +128,11 @@ function Pages() {
       <Route path="/glossary/*?">
         <Suspense>
           <GlossaryPage />
+        </Suspense>
+      </Route>
+      <Route path="/accessibility">
+        <Suspense>
+          <AccessibilityPage />
         </Suspense>
       </Route>
       <Route>

@@ -1,3 +1,4 @@
+import { useSettings } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Kbd } from '../design/index.ts'
 import type { Command } from './commands.ts'
@@ -40,6 +41,7 @@ export function KeyHelp({ isOpen, onClose, commands }: { isOpen: boolean; onClos
               ['Arguments of a call', 'Ctrl+Shift+Space'],
               ['Documentation', 'F1'],
               ['Go to definition', 'F12'],
+              ['Screen reader mode', 'Alt+Shift+F1'],
               ['Leave the editor', 'Esc, then Tab'],
             ].map(([title, keys]) => (
               <div key={title} className={styles.row}>
@@ -52,6 +54,24 @@ export function KeyHelp({ isOpen, onClose, commands }: { isOpen: boolean; onClos
           </dl>
         </section>
       </div>
+      <Options />
     </Dialog>
+  )
+}
+
+/** [U43] Settings for people who use speech input or a screen reader. */
+function Options() {
+  const { singleKeys, setSingleKeys, screenReader, setScreenReader } = useSettings((settings) => settings)
+  return (
+    <>
+      <label className={styles.option}>
+        <input type="checkbox" checked={singleKeys} onChange={({ target }) => setSingleKeys(target.checked)} />
+        Open this list with the ? key
+      </label>
+      <label className={styles.option}>
+        <input type="checkbox" checked={screenReader} onChange={({ target }) => setScreenReader(target.checked)} />
+        Let a screen reader read the code in the editor
+      </label>
+    </>
   )
 }

@@ -90,7 +90,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
     },
     [commands],
   )
-  useKeyListener(commands)
+  useKeyListener(commands, app.settings)
   useEffect(() => {
     if (stores.workspace.getState().lost.length > 0)
       offerUndo(stores.workspace, 'The shared files have replaced your own.', tell)

@@ -1,5 +1,6 @@
 import { useLayoutEffect } from 'react'
 import { tinykeys } from 'tinykeys'
+import type { SettingsStore } from '../../stores/settings.ts'
 import { MODAL } from '../design/index.ts'
 import type { Command } from './commands.ts'
 import { actOnKeys } from './early-input.ts'
@@ -11,13 +12,14 @@ const IN_THE_WAY = `[${MODAL}]:not([data-exiting])`
  * Listens for the keys of all commands, before the editor does. Gets the commands anew at each keystroke, because their
  * actions depend on the stores and an older list would be stale.
  */
-export function useKeyListener(commands: () => Command[]): void {
+export function useKeyListener(commands: () => Command[], settings: SettingsStore): void {
   // Updates in the same frame as the buttons. On a slow machine, a keystroke could otherwise come in between.
   useLayoutEffect(() => {
     const press = (keys: string) => (event: KeyboardEvent) => {
       if (document.querySelector(IN_THE_WAY) !== null) return
       const command = commands().find((command) => command.keys === keys)
       if (command === undefined || ((command.plain === true || typesCode(event)) && isTyping(event.target))) return
+      if (command.plain === true && !settings.getState().singleKeys) return
       // The key is handled even if the command is disabled: Ctrl+S must never open the browser's dialog to save the
       // page.
       event.preventDefault()
@@ -33,7 +35,7 @@ export function useKeyListener(commands: () => Command[]): void {
       stopActing()
       stopListening()
     }
-  }, [commands])
+  }, [commands, settings])
 }
 
 /**

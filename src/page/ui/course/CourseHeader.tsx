@@ -2,11 +2,13 @@ import { Link, useRoute } from 'wouter'
 import { useAppStores } from '../../stores/index.ts'
 import { Brand } from '../brand/Brand.tsx'
 import { ThemeButton } from '../ThemeButton.tsx'
+import { useFocusOnArrival } from '../use-focus-on-arrival.ts'
 import { CourseSearch } from './CourseSearch.tsx'
 import styles from './CourseHeader.module.css'
 
 /** The header of all pages except lessons. */
 export function CourseHeader() {
+  useFocusOnArrival()
   const hasIncident = useAppStores().cards.some(({ daily }) => daily)
   return (
     <header className={styles.top}>

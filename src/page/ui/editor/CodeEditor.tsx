@@ -20,12 +20,12 @@ const revealed = new WeakSet<object>()
 /** The editor. Until Monaco has loaded, shows the file as plain text, in the same place and font. */
 export function CodeEditor() {
   const stores = useLessonStores()
-  const { composeCompletions } = useAppStores()
+  const { composeCompletions, settings } = useAppStores()
   const host = useRef<HTMLDivElement>(null)
   const theme = useResolvedTheme()
   const markers = useMarkers()
   const reveal = useUi((ui) => ui.reveal)
-  const wraps = useSettings((settings) => settings.wraps)
+  const wraps = useSettings((state) => state.wraps)
   /** The offset at which the learner clicked before the editor had loaded. */
   const begun = useRef(0)
   const [handle, setHandle] = useState<EditorHandle | null>(null)
@@ -47,7 +47,12 @@ export function CodeEditor() {
         ({ mountEditor }) => {
           if (gone || host.current === null) return
           const now = document.documentElement.dataset.theme === 'dark' ? 'dark' : 'light'
-          mounted = mountEditor(host.current, stores, { theme: now, composeCompletions, onLibrary: setLibrary })
+          mounted = mountEditor(host.current, stores, {
+            theme: now,
+            settings,
+            composeCompletions,
+            onLibrary: setLibrary,
+          })
           // Updates immediately: a later click on the plain text would collect typing that nothing receives.
           flushSync(() => setHandle(mounted))
           const typed = takeTyping('code')
@@ -65,7 +70,7 @@ export function CodeEditor() {
       mounted?.dispose()
       setHandle(null)
     }
-  }, [stores, composeCompletions, attempt])
+  }, [stores, settings, composeCompletions, attempt])
 
   usePython(handle)
   const help = useDiagnosed(({ help }) => help)

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { useSettings } from '../../stores/index.ts'
 import { classes } from '../design/index.ts'
 import { useResolvedTheme } from '../theme.ts'
 import { languageOf } from './languages.ts'
@@ -22,6 +23,7 @@ export default function DiffView({ path, before, after, labels: [beforeLabel, af
   const host = useRef<HTMLDivElement>(null)
   const theme = useResolvedTheme()
 
+  const isForScreenReader = useSettings((settings) => settings.screenReader)
   useEffect(() => {
     if (host.current === null) return
     const language = languageOf(path)
@@ -31,6 +33,7 @@ export default function DiffView({ path, before, after, labels: [beforeLabel, af
     const editor = monaco.editor.createDiffEditor(host.current, {
       ...EDITOR_OPTIONS,
       readOnly: true,
+      accessibilitySupport: isForScreenReader ? 'on' : 'auto',
       renderOverviewRuler: false,
       useInlineViewWhenSpaceIsLimited: true,
       renderSideBySideInlineBreakpoint: NARROW,
@@ -52,7 +55,7 @@ export default function DiffView({ path, before, after, labels: [beforeLabel, af
       original.dispose()
       modified.dispose()
     }
-  }, [path, before, after, beforeLabel, afterLabel])
+  }, [path, before, after, beforeLabel, afterLabel, isForScreenReader])
   useEffect(() => monaco.editor.setTheme(THEME_NAMES[theme]), [theme])
 
   return (

@@ -4,6 +4,8 @@ import { editorActions } from './actions.ts'
 import { completeCompose } from './complete-compose.ts'
 import { languageOf } from './languages.ts'
 import { showDefinitions } from './definitions.ts'
+import type { SettingsStore } from '../../stores/settings.ts'
+import { followScreenReaderMode } from './screen-reader-mode.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from './monaco.ts'
 import { followTab } from './tab-key.ts'
 import { THEME_NAMES } from './themes.ts'
@@ -49,6 +51,7 @@ const COMPLETION_MS = 10_000
 
 export interface EditorOptions {
   theme: 'light' | 'dark'
+  settings: SettingsStore
   composeCompletions: (() => Promise<ComposeWords>) | null
   /** Receives the name of the library file that is shown instead of the workspace's; '' for none. */
   onLibrary(name: string): void
@@ -60,15 +63,15 @@ export interface EditorOptions {
 export function mountEditor(
   host: HTMLElement,
   { workspace, lesson }: LessonStores,
-  { theme, composeCompletions, onLibrary }: EditorOptions,
+  { theme, settings, composeCompletions, onLibrary }: EditorOptions,
 ): EditorHandle {
   monaco.editor.setTheme(THEME_NAMES[theme])
   const editor = monaco.editor.create(host, {
     ...EDITOR_OPTIONS,
     model: null,
-    ariaLabel: 'Code. Press Escape, then Tab, to leave the editor.',
   })
   followTab(editor)
+  followScreenReaderMode(editor, settings)
   const completion = composeCompletions && completeCompose(editor, composeCompletions)
   const runAction = (id: string) => {
     const action = editor.getAction(id)

@@ -35,7 +35,8 @@ export function CheckBar() {
         >
           {isRunning ? 'Checking…' : 'Check'}
         </Button>
-        <div className={styles.outcome} role="status">
+        {/* announce-lab.ts tells screen readers the result, without counting the runs aloud. */}
+        <div className={styles.outcome} role="status" aria-live="off">
           {hasChecks ? (
             <Outcome />
           ) : id === HOSTED ? (

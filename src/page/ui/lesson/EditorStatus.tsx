@@ -19,7 +19,7 @@ export function EditorStatus() {
     <footer className={styles.status} {...{ [UNDER_CODE]: '' }}>
       <Problems />
       <HeldBack />
-      <span className={styles.run} role="status">
+      <span className={styles.run} role="status" aria-live={run === '' ? 'polite' : 'off'}>
         {run || said}
       </span>
       <NoHelp />

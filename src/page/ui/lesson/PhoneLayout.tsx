@@ -1,4 +1,4 @@
-import { Suspense } from 'react'
+import { Suspense, useEffect, useRef } from 'react'
 import { BookOpen, Code, Network, Play, Square } from 'lucide-react'
 import { HOSTED, useLessonStores, useRun, useStarting, useUi, type Sheet } from '../../stores/index.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
@@ -19,14 +19,25 @@ const SHEETS: { id: Sheet; title: string; Icon: typeof Code }[] = [
 export function PhoneLayout() {
   const sheet = useUi((ui) => ui.sheet)
   const isPanelEnlarged = useUi((ui) => ui.enlarged === 'panel')
+  const asked = useUi((ui) => ui.asked)
+  const sheets = useRef<HTMLDivElement>(null)
+  const deck = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const at = document.activeElement
+    if (asked === 0 || at?.closest('nav')) return
+    // A link has asked for this sheet, and is now hidden behind it.
+    deck.current?.scrollIntoView({ block: 'nearest' })
+    if (at === document.body || at?.checkVisibility() === false)
+      (deck.current ?? (sheets.current!.lastElementChild as HTMLElement)).focus({ preventScroll: true })
+  }, [asked])
   return (
     <main className={styles.layout}>
-      <div className={styles.sheets}>
-        <div className={styles.sheet} hidden={sheet !== 'prose'}>
+      <div ref={sheets} className={styles.sheets}>
+        <div className={styles.sheet} tabIndex={-1} hidden={sheet !== 'prose'}>
           <ProsePane />
         </div>
         {sheet === 'code' && (
-          <div className={classes(styles.sheet, styles.over)}>
+          <div className={classes(styles.sheet, styles.over, styles.code)} tabIndex={-1}>
             <EditorPane />
           </div>
         )}
@@ -37,7 +48,7 @@ export function PhoneLayout() {
                 <ServiceMap snug />
               </div>
             )}
-            <div className={styles.deck}>
+            <div ref={deck} className={styles.deck} tabIndex={-1}>
               <PanelDeck />
             </div>
             <div className={styles.time}>

@@ -1,4 +1,5 @@
 import { useEffect, useState, type RefObject } from 'react'
+import { createPortal } from 'react-dom'
 import { followSteps } from '../../stores/steps.ts'
 import { useAppStores, useLessonStores, useProgress } from '../../stores/index.ts'
 
@@ -37,9 +38,12 @@ export default function StepTicks({ text }: { text: RefObject<HTMLElement | null
     }
   }, [text, done])
 
-  return (
-    <p role="status" className="visually-hidden">
+  // The text may be hidden when an exercise is done, and a hidden live region says nothing. The attribute keeps
+  // React Aria's dialogs from hiding it, after which it would speak again.
+  return createPortal(
+    <p role="status" className="visually-hidden" data-live-announcer="true">
       {news}
-    </p>
+    </p>,
+    document.body,
   )
 }

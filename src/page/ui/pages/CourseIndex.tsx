@@ -33,7 +33,7 @@ export function CourseIndex() {
         <OwnFolder />
       </main>
       <footer className={styles.foot}>
-        <WhereLabsRun />
+        <WhereLabsRun /> <Link href="/accessibility">Accessibility</Link>
         <ProgressProblem />
       </footer>
     </div>

@@ -21,6 +21,7 @@ export default function LessonPage() {
   useHeadingOfAddress(`/lesson/${id}`)
   useWarmSandbox()
   useAttention()
+  useAnnouncements()
   useKeepOnLeave()
   return (
     <LessonCommands>
@@ -39,6 +40,24 @@ export default function LessonPage() {
 function useWarmSandbox(): void {
   const { run } = useLessonStores()
   useEffect(() => whenIdle(() => void run.getState().warm(), 2000), [run])
+}
+
+function useAnnouncements(): void {
+  const stores = useLessonStores()
+  useEffect(() => {
+    let started: Promise<() => void> | undefined
+    const cancel = whenIdle(() => {
+      started = import('../lesson/announce-lab.ts').then(
+        ({ announceLab }) => announceLab(stores),
+        // If this cannot be loaded, neither can the lab, which reports it.
+        () => () => {},
+      )
+    }, 2000)
+    return () => {
+      cancel()
+      void started?.then((stop) => stop())
+    }
+  }, [stores])
 }
 
 function useAttention(): void {

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import { Brand } from '../brand/Brand.tsx'
+import { useFocusOnArrival } from '../use-focus-on-arrival.ts'
 import { useTitle } from '../use-title.ts'
 import styles from './Message.module.css'
 
@@ -23,6 +24,7 @@ export function Message({
   other?: ReactNode
 }) {
   useTitle(title)
+  useFocusOnArrival()
   return (
     <div className={styles.page}>
       <header className={styles.top}>

@@ -112,7 +112,9 @@ function Row({
         {placeOf(message)}
       </code>
       {message.key !== null && <span className={styles.key}>{message.key}</span>}
-      <span className={styles.text}>{message.body.size === 0 ? bytesText(0) : message.body.text}</span>
+      <span className={styles.text} title={message.body.text.slice(0, 500)}>
+        {message.body.size === 0 ? bytesText(0) : message.body.text}
+      </span>
       <span className={styles.outcome}>
         {meaning !== null && <Mark meaning={meaning} />}
         {outcomeOf(message)}

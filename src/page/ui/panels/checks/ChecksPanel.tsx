@@ -103,7 +103,7 @@ export function ChecksPanel() {
         {status === 'running' ? (
           <Progress done={results.length} expected={expected} />
         ) : (
-          <p className={styles.total} role="status">
+          <p className={styles.total} role="status" aria-live="off">
             <b>
               <Mark meaning={failing.length === 0 ? 'healthy' : 'failed'} size={10} />
               {failing.length === 0
@@ -156,7 +156,7 @@ export function ChecksPanel() {
 
 function Progress({ done, expected }: { done: number; expected: number | null }) {
   return (
-    <div className={styles.progress} role="status">
+    <div className={styles.progress} role="status" aria-live="off">
       <span>{expected === null ? 'Starting the checks' : `Checking: ${done} of ${expected} runs done`}</span>
       <progress {...(expected === null ? {} : { value: done, max: expected })} aria-label="Checks" />
     </div>

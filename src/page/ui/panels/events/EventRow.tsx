@@ -47,7 +47,7 @@ export const EventRow = memo(
           {meaning !== null && <Mark meaning={meaning} />}
           {kindWord(event.kind)}
         </span>
-        <span className={styles.text}>
+        <span className={styles.text} title={text}>
           <b>{whoText(event.process)}</b>
           {said !== '' && <span className="visually-hidden">{said}</span>}
           {text.slice(said.length)}

@@ -90,7 +90,7 @@ export function Calls({ exchange, exchanges }: { exchange: Exchange; exchanges: 
               <span>
                 {whoText(from)} {'\u2192'} {to}
               </span>
-              <code>{what}</code>
+              <code title={what}>{what}</code>
               <span className={failed ? styles.cause : undefined}>{result}</span>
               <span>{took === null ? '' : durationText(took)}</span>
             </button>

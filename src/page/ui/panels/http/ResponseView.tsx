@@ -47,7 +47,6 @@ export function ResponseView({
       <header className={styles.status}>
         <h3
           className={classes(meaning !== null && styles[meaning])}
-          aria-live={live ? 'polite' : 'off'}
           data-testid={isWaiting ? undefined : 'response-status'}
         >
           {meaning !== null && <Mark meaning={meaning} size={10} />}

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type PointerEvent } from 'react'
 import { flushSync } from 'react-dom'
 import type { Ns } from '../../../../lib/time.ts'
-import { logKey, useChecks, useLessonStores, useUi } from '../../../stores/index.ts'
+import { logKey, useChecks, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
 import {
   clockText,
   describe,
@@ -50,6 +50,9 @@ export function Strip() {
   const [pointed, setPointed] = useState<(Nearby & { x: number }) | null>(null)
   /** The number of requests that each drawn one stands for. */
   const [each, setEach] = useState(1)
+  /** The moment at which the strip got the focus; null without it. */
+  const [focusedAt, setFocusedAt] = useState<Ns | null>(null)
+  const isRunning = useRun((run) => run.status === 'running')
   const [brush, setBrush] = useState<{ from: number; to: number } | null>(null)
 
   useLayoutEffect(() => {
@@ -127,6 +130,8 @@ export function Strip() {
   const differenceX = difference !== null && moment.source.kind === 'run' ? xOf(difference.t, range, width) : -1
   const inPast = moment.past
   const here = moment.events[moment.count - 1]
+  // [U43] A screen reader reads out every new value of a slider that has the focus.
+  const heldAt = isRunning && moment.live ? focusedAt : null
   return (
     <div
       ref={frame}
@@ -136,8 +141,14 @@ export function Strip() {
       aria-label="Moment of virtual time"
       aria-valuemin={0}
       aria-valuemax={Math.round(moment.end / 1e6)}
-      aria-valuenow={Math.round(moment.now / 1e6)}
-      aria-valuetext={`${clockText(moment.now)}${inPast ? '' : ', now'}${here ? `: ${whoText(here.process)} ${describe(here)}` : ''}`}
+      aria-valuenow={Math.round((heldAt ?? moment.now) / 1e6)}
+      aria-valuetext={
+        heldAt !== null
+          ? 'now, running'
+          : `${clockText(moment.now)}${inPast ? '' : ', now'}${here ? `: ${whoText(here.process)} ${describe(here)}` : ''}`
+      }
+      onFocus={() => setFocusedAt(moment.now)}
+      onBlur={() => setFocusedAt(null)}
       onPointerDown={onDown}
       onPointerMove={onMove}
       onPointerUp={onUp}

@@ -110,7 +110,7 @@ function drawAxis(
     const x = Math.round(xOf(t, range, width)) + 0.5
     ctx.fillStyle = colours.line
     ctx.fillRect(x - 0.5, rows.faults, 1, rows.axis - rows.faults - 8)
-    ctx.fillStyle = t > end ? colours.line : colours.faint
+    ctx.fillStyle = colours.faint
     const text = tickText(t, step)
     // A digit that is ten pixels high is 6 wide. Measuring the text would cost more than drawing the rest of the strip.
     if (x + text.length * 6 + 6 < width) ctx.fillText(text, x + 3, rows.axis)

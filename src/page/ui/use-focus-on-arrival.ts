@@ -1,0 +1,16 @@
+import { useEffect } from 'react'
+import { useRoute } from 'wouter'
+
+/**
+ * Focuses the page's heading if the link that led here has gone, and the focus with it. Screen readers then name the
+ * new page, and a long page opens at its top. The first page keeps its scroll position, for the Back button.
+ */
+export function useFocusOnArrival(): void {
+  const [isIndex] = useRoute('/')
+  useEffect(() => {
+    const heading = document.querySelector('h1')
+    if (heading === null || !navigator.userActivation?.hasBeenActive || document.activeElement !== document.body) return
+    heading.tabIndex = -1
+    heading.focus({ preventScroll: isIndex })
+  }, [isIndex])
+}
