@@ -106,7 +106,7 @@ function RunItem() {
       disabled={starting}
       onClick={() => command(isLive ? 'stop' : 'run')}
     >
-      <Icon aria-hidden="true" />
+      <Icon aria-hidden="true" fill={isLive ? 'currentColor' : 'none'} />
       {starting ? 'Starting…' : isLive ? 'Stop' : 'Run'}
     </button>
   )
