@@ -148,6 +148,6 @@ test('on a phone', async ({ page }) => {
   await page.getByRole('button', { name: 'Lab', exact: true }).click()
   await openPanel(page, 'Preview')
   await expect(page.getByText('No pages yet')).toBeVisible()
-  await page.getByRole('tabpanel').getByRole('button', { name: 'Run', exact: true }).click()
+  await page.getByRole('navigation').getByRole('button', { name: 'Run', exact: true }).click()
   await expect(page.getByText('Open a page of the lab')).toBeVisible(SLOW)
 })

@@ -114,6 +114,6 @@ test('[U11] [U14] [U33] nothing moves in a run; a trace opens at its root; the l
   await expect(mapOf(page).getByText(/^An earlier moment: the lab as it was at 00:/)).toBeVisible()
   expect(await placesOf(page)).toEqual(before)
   expect(await violations(page)).toEqual([])
-  await mapOf(page).getByRole('button', { name: 'Return to now' }).click()
+  await page.getByRole('button', { name: 'Back to now' }).click()
   await expect(mapOf(page).getByText(/^Traffic in the last 10 s/)).toBeVisible()
 })

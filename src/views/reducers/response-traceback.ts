@@ -1,5 +1,5 @@
 import { MS, type Ns } from '../../lib/time.ts'
-import { continueTraceback, opensTraceback, type Traceback } from '../../contract/traceback.ts'
+import { announcesNext, continueTraceback, opensTraceback, type Traceback } from '../../contract/traceback.ts'
 import type { Exchange } from './exchanges.ts'
 import type { LogEntry, LogsView } from './logs.ts'
 import { firstFrom } from './binary-search.ts'
@@ -16,14 +16,31 @@ export function tracebackOf(
   { entries }: Pick<LogsView, 'entries'>,
 ): LogEntry | null {
   if (response === null || response.status < 500 || fault !== null) return null
-  let found: LogEntry | null = null
-  const distance = ({ t }: LogEntry) => Math.abs(t - response.sent)
+  let found = -1
+  const distance = (i: number) => Math.abs(entries[i]!.t - response.sent)
   for (let i = firstFrom(entries.length, (at) => entries[at]!.t, request.t); i < entries.length; i++) {
     const entry = entries[i]!
     if (entry.t > response.sent + AFTERWARDS) break
-    if (entry.traceback && entry.process === to && (found === null || distance(entry) < distance(found))) found = entry
+    if (entry.traceback && entry.process === to && (found < 0 || distance(i) < distance(found))) found = i
   }
-  return found
+  return found < 0 ? null : endOfChain(entries, found)
+}
+
+/**
+ * A message of several lines, such as PostgreSQL's, splits a chain of exceptions into several entries. Only the last of
+ * them may reach the service's own code.
+ */
+function endOfChain(entries: readonly LogEntry[], start: number): LogEntry {
+  let last = entries[start]!
+  let isAnnounced = false
+  for (let i = start + 1; entries[i]?.t === last.t; i++) {
+    const entry = entries[i]!
+    if (entry.process !== last.process) continue
+    if (!entry.traceback) isAnnounced ||= announcesNext(entry.text)
+    else if (isAnnounced) [last, isAnnounced] = [entry, false]
+    else break
+  }
+  return last
 }
 
 /** The last line of a traceback: "KeyError: 'total'". In a chain, this is the last exception. */

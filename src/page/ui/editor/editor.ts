@@ -199,7 +199,9 @@ export function mountEditor(
       workspace.getState().show(path)
       const range = new monaco.Range(line, from + 1, line, to + 1)
       editor.setSelection(range)
-      editor.revealRangeInCenterIfOutsideViewport(range)
+      // A line at the very edge of a low editor would lack its context.
+      editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 3), line + 3)
+      editor.revealRange(range)
       editor.focus()
     },
     focus: () => editor.focus(),

@@ -1,6 +1,7 @@
 import { Command as CommandIcon, Keyboard } from 'lucide-react'
 import { Suspense } from 'react'
 import {
+  checksUnderWay,
   summariseChecks,
   useCheckCount,
   useChecks,
@@ -79,10 +80,15 @@ function ChecksPassed() {
   const lesson = useLesson()
   const results = useChecks((checks) => checks.results)
   const best = useProgress((progress) => progress.byLesson[lesson.id])
+  const planned = useChecks((checks) => (checks.status === 'running' ? checks.planned : null))
   const latest = summariseChecks(results)
   const total = Math.max(useCheckCount(), latest.length, best?.total ?? 0)
+  // A check has not passed until it has run on all its seeds.
+  const unfinished = checksUnderWay(planned ?? [], results).flatMap(({ id, isDone }) => (isDone ? [] : id))
   const passed =
-    latest.length > 0 ? latest.filter((check) => check.outcome === 'passed').length : (best?.passed.length ?? 0)
+    latest.length > 0
+      ? latest.filter(({ id, outcome }) => outcome === 'passed' && !unfinished.includes(id)).length
+      : (best?.passed.length ?? 0)
   if (total === 0 || lesson.sitting) return null
   return (
     <p className={styles.passed}>

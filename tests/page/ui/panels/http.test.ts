@@ -185,6 +185,21 @@ describe('the exception behind an error response', () => {
       null,
     ])
   })
+
+  it('[U12] is the last of its chain, even if an earlier message has several lines', () => {
+    const s = script()
+    s.start(0, 'orders')
+    const id = s.request(10, 11, 'client', 'orders')
+    s.response(12, 13, id, 'client', 'orders', 500)
+    const chain = [
+      traceback(3, 'UndefinedColumn: no such column\nLINE 1: SELECT pieces\n               ^'),
+      'The above exception was the direct cause of the following exception:\n',
+      traceback(34, 'ProgrammingError: no such column').replace(/^.*\n/, ''),
+    ]
+    s.add(12, 'orders', 'stderr', { text: chain.join('\n') + traceback(50, 'KeyError: 1') })
+    const exchange = exchanges.apply(exchanges.create(), s.events).byId.get(id)!
+    expect(tracebackOf(exchange, logs.apply(logs.create(), s.events))!.text).toContain('line 34')
+  })
 })
 
 describe('pretty', () => {

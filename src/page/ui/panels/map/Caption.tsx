@@ -1,14 +1,13 @@
 import { History } from 'lucide-react'
 import { clockText } from '../../../../views/reducers/index.ts'
-import { useLessonStores, useStarting } from '../../../stores/index.ts'
+import { useStarting } from '../../../stores/index.ts'
 import type { Moment } from '../shared-state/moment.ts'
 import styles from './Caption.module.css'
 
-const SOURCES = { run: 'An earlier moment', check: 'A check', left: 'The other run' }
+const SOURCES = { run: 'An earlier moment', check: 'The run of a check', left: 'The other run' }
 
 /** [U33] The line below the map: what to do with it, or which moment the lab shows if that is not the present. */
 export function Caption({ moment }: { moment: Moment }) {
-  const { ui } = useLessonStores()
   const isStarting = useStarting()
   const { kind } = moment.source
   if (!moment.live) {
@@ -19,9 +18,6 @@ export function Caption({ moment }: { moment: Moment }) {
           {SOURCES[kind]}
           <span className={styles.more}>: the lab as it was at {clockText(moment.now)}</span>
         </span>
-        <button type="button" onClick={() => ui.getState().backToNow()}>
-          Return to now
-        </button>
       </p>
     )
   }

@@ -1,7 +1,6 @@
-import { Play } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useLessonStores, useRun, useStarting } from '../../../stores/index.ts'
-import { Button, EmptyState, Skeleton, InlineCode } from '../../design/index.ts'
+import { useRun, useStarting } from '../../../stores/index.ts'
+import { EmptyState, Skeleton, InlineCode } from '../../design/index.ts'
 
 /**
  * An empty panel. It says how to get content, how far the start has come, or what it is waiting for in a running lab.
@@ -17,7 +16,6 @@ export function NothingYet({
   meanwhile?: string
   children: ReactNode
 }) {
-  const { run } = useLessonStores()
   const status = useRun((state) => state.status)
   const starting = useStarting()
   const failure = useRun((state) => state.failure)
@@ -28,20 +26,15 @@ export function NothingYet({
         {meanwhile}
       </EmptyState>
     )
-  const start = (
-    <Button variant="primary" size="sm" icon={<Play aria-hidden />} onPress={() => void run.getState().start()}>
-      Run
-    </Button>
-  )
   if (status === 'failed' && failure) {
     return (
-      <EmptyState tone="failed" icon={icon} title={failure.title} action={start}>
+      <EmptyState tone="failed" icon={icon} title={failure.title}>
         <InlineCode text={failure.detail} /> <InlineCode text={failure.help} />
       </EmptyState>
     )
   }
   return (
-    <EmptyState icon={icon} title={title} action={start}>
+    <EmptyState icon={icon} title={title}>
       {children}
     </EmptyState>
   )
