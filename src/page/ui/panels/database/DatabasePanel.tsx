@@ -49,6 +49,8 @@ export function DatabasePanel() {
     setChoices(new Map(choices).set(server, choice))
   }
   const notice = noticeOf(name, reading, moment, running)
+  const table = view === 'rows' && selected ? `${selected.table.database} / ${tableLabel(selected.table)}` : ''
+  const place = view === 'query' && database ? `in ${database.name}` : table
   return (
     <div className={styles.frame}>
       <div className={styles.panel}>
@@ -74,9 +76,8 @@ export function DatabasePanel() {
               pressed={(id) => id === view}
               onToggle={(id) => setView(id as View)}
             />
-            <span className={styles.place}>
-              {view === 'rows' && selected && `${selected.table.database} / ${tableLabel(selected.table)}`}
-              {view === 'query' && database && `in ${database.name}`}
+            <span className={styles.place} title={place}>
+              {place}
             </span>
             <IconButton
               size="sm"
