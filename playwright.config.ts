@@ -8,6 +8,17 @@ const BASE = `http://localhost:${PORT}/`
 /** SLOWDOWN=4 runs the page's tests as on a machine that is four times slower. */
 const SLOWDOWN = Number(process.env['SLOWDOWN'] ?? 1)
 
+/**
+ * Headless Chromium renders two pop-ups of its address bar for every context, which costs each test about 2 s. This
+ * flag replaces Playwright's own list of disabled features, so it repeats those that affect a page on localhost.
+ */
+const DISABLED_FEATURES = [
+  ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'AimEnabled', 'LensOverlay', 'MediaRouter', 'OptimizationHints'],
+  ...['AvoidCorsURLLoaderRestartOnRedirect', 'AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose'],
+  ...['HttpsFirstBalancedModeAutoEnable', 'HttpsUpgrades', 'NetworkTimeServiceQuerying', 'PaintHolding'],
+  ...['PreconnectToSearch', 'ThirdPartyStoragePartitioning'],
+]
+
 export default defineConfig<Slowness>({
   testDir: 'tests/browser',
   testMatch: '**/*.spec.ts',
@@ -27,7 +38,10 @@ export default defineConfig<Slowness>({
     headless: true,
     viewport: { width: 1440, height: 900 },
     screenshot: 'only-on-failure',
-    launchOptions: { executablePath: findChromium() ?? undefined, args: CHROMIUM_FLAGS },
+    launchOptions: {
+      executablePath: findChromium() ?? undefined,
+      args: [...CHROMIUM_FLAGS, `--disable-features=${DISABLED_FEATURES.join()}`],
+    },
   },
   webServer: {
     command: `"${process.execPath}" tools/serve.ts --port ${PORT} --exact`,
