@@ -75,7 +75,7 @@ export function CodeEditor() {
   usePython(handle)
   const help = useDiagnosed(({ help }) => help)
   useEffect(() => handle?.setTheme(theme), [handle, theme])
-  useEffect(() => handle?.setWraps(wraps), [handle, wraps])
+  useEffect(() => handle?.setWraps(wraps || active.endsWith('.md')), [handle, wraps, active])
   // Also runs when another file opens, because a file has no model to mark before that.
   useEffect(() => handle?.setMarkers(markers), [handle, markers, active])
   useEffect(() => {

@@ -200,7 +200,7 @@ export function mountEditor(
       const range = new monaco.Range(line, from + 1, line, to + 1)
       editor.setSelection(range)
       // A line at the very edge of a low editor would lack its context.
-      editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 3), line + 3)
+      editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 3), line + 8)
       editor.revealRange(range)
       editor.focus()
     },

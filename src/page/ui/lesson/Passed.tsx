@@ -1,4 +1,5 @@
-import { Check } from 'lucide-react'
+import { Check, X } from 'lucide-react'
+import { useState } from 'react'
 import {
   hasPassed,
   passedEarlier,
@@ -13,14 +14,15 @@ import {
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { wayOn } from '../course/next-lesson.ts'
 import { usePlace } from '../course/use-lesson-position.ts'
-import { Button, Kbd } from '../design/index.ts'
+import { Button, IconButton, Kbd } from '../design/index.ts'
 import styles from './Passed.module.css'
 
 /** Shown after the last check has passed: what the learner can do now, what the checks showed, and the next steps. */
 export function Passed() {
   const isChecked = useChecks(({ status }) => status !== 'idle')
+  const [isClosed, setClosed] = useState(false)
   if (!usePassed()) return null
-  return isChecked ? <Card /> : <Reminder />
+  return isChecked && !isClosed ? <Card onClose={() => setClosed(true)} /> : <Reminder />
 }
 
 /** Whether this is a lesson of the course, and all its checks have passed on the present files. */
@@ -42,12 +44,15 @@ function Reminder() {
   )
 }
 
-function Card() {
+function Card({ onClose }: { onClose(): void }) {
   const { id, objectives } = useLesson()
   const results = useChecks((checks) => checks.results)
   const shown = summariseChecks(results).filter(({ hidden }) => !hidden)
   return (
     <section className={styles.card} aria-labelledby="passed">
+      <IconButton size="sm" label="Close the summary" className={styles.close} onPress={onClose}>
+        <X />
+      </IconButton>
       <h2 id="passed">You can now</h2>
       <ul>
         {objectives.map((objective) => (
