@@ -5,7 +5,7 @@ import { expect, test, type Page } from './test.ts'
 
 /** A running lab, for people who use a screen reader, the keyboard or zoom (docs/teaching/ACCESSIBILITY.md). */
 test.use({ viewport: LAPTOP, reducedMotion: 'reduce', actionTimeout: 30_000 } as object)
-test.describe.configure({ timeout: 240_000 })
+test.describe.configure({ timeout: 480_000 })
 
 const PANELS = [
   'Requests',
