@@ -19,7 +19,7 @@ import type { PastMoment } from './time-travel.ts'
 import type { LeftRun } from './left-run.ts'
 import type { PastRun } from './past-run.ts'
 import type { Fallback } from './ports.ts'
-import type { HeldBack } from './hot-reload.ts'
+import type { HeldBack, Reload } from './hot-reload.ts'
 import type { Failure } from './run-failures.ts'
 
 export type Speed = Extract<Pace, { mode: 'paced' | 'max' }>
@@ -46,6 +46,8 @@ export interface RunState {
   stale: boolean
   /** Services that still run their last working version, because their new code does not parse. */
   held: readonly HeldBack[]
+  /** The latest edit's way into the running lab; null if there is none. */
+  reload: Reload | null
   /** '' before the first run. */
   runId: string
   /** The request that started the run; null before the first run. */

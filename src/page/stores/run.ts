@@ -18,7 +18,7 @@ import { isSpeed, type RunState, type RunStore } from './run-state.ts'
 import { besides, countOf, placeOf, type PastMoment } from './time-travel.ts'
 import { filesAfter, pastOf, type PastRun } from './past-run.ts'
 import type { JoinRun, StorePorts } from './ports.ts'
-import { isDownIn, prepareReload } from './hot-reload.ts'
+import { isDownIn, prepareReload, reloadOf } from './hot-reload.ts'
 import { loadFailure, startFailure } from './run-failures.ts'
 
 /** How long (ms) after the last edit the affected services restart. */
@@ -61,6 +61,8 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
   let goal: PastMoment | null = null
   /** Counts the attempts to apply edits to the run. Only the latest one's outcome matters. */
   let reloads = 0
+  /** Counts the edits. One that is made during a reload is still pending after it. */
+  let edits = 0
   const { replay, join } = inputs
 
   const store = createStore<RunState>()((set, get) => {
@@ -110,6 +112,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
             set({
               events: log,
               version: version + 1,
+              reload: null,
               clock: { ...clock, now: t },
               left: besides([...left, { events, now: clock.now, leftFor: t }], log),
             })
@@ -174,6 +177,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
         clock: STOPPED_CLOCK,
         stale: false,
         held: [],
+        reload: null,
         failure: null,
         summary: null,
         replaced: replay === undefined ? (pastOf(get()) ?? get().replaced) : null,
@@ -236,6 +240,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
       problems: [],
       stale: false,
       held: [],
+      reload: null,
       runId: '',
       began: null,
       replaced: null,
@@ -357,6 +362,18 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
    */
   async function reloadEdited(): Promise<readonly string[]> {
     const id = ++reloads
+    const edit = edits
+    let restarted: readonly string[] = []
+    try {
+      return (restarted = await restartEdited(id))
+    } finally {
+      const { reload, events, clock } = store.getState()
+      if (id === reloads && edit === edits && reload === 'pending')
+        store.setState({ reload: reloadOf(restarted, events, clock.now) })
+    }
+  }
+
+  async function restartEdited(id: number): Promise<readonly string[]> {
     const { lab, runId, pace, held, began, canGoBack } = store.getState()
     // A replay contains the edits that were made then.
     if (run === null || lab === null || pace.mode === 'until') return []
@@ -404,7 +421,8 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
       // If the code that reads compose.yaml cannot be loaded, Run reports it.
       void readAgain().catch(() => {})
       if (run === null) return
-      store.setState({ stale: !isSameShape(running, inputs.files()) })
+      edits++
+      store.setState({ stale: !isSameShape(running, inputs.files()), reload: 'pending' })
       cancelReload?.()
       cancelReload = ports.timers.after(RELOAD_AFTER_MS, () => void reloadEdited())
     },

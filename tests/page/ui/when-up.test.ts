@@ -6,13 +6,14 @@ import { fakeRuntime } from './fake-runtime.ts'
 
 const open = async () => {
   const runtime = fakeRuntime()
-  const { run } = await createStores(
+  const { run, workspace } = await createStores(
     { cards: [], loadLesson: async () => lesson },
     fakeBrowser().tab(runtime).ports,
   ).openLesson(lesson)
   const told: boolean[] = []
   return {
     run,
+    workspace,
     runtime,
     ask: (service = 'orders') =>
       whenUp({ run }, service, (isUp) => {
@@ -36,6 +37,19 @@ describe('what is asked of a service that is on its way up', () => {
     runtime.last().emit(ready('orders-1'))
     runtime.last().emit(ready('orders-1'))
     expect(told).toEqual([true, true])
+  })
+
+  it('[U8] waits for an edit, and then until the service has restarted with it', async () => {
+    const { run, workspace, runtime, ask, told } = await open()
+    await run.getState().start()
+    runtime.last().emit(started('orders'), ready('orders'))
+    workspace.getState().edit('orders/main.py', 'x = 1')
+    expect(ask()).toBe('later')
+    expect(await run.getState().applyEdits()).toEqual(['orders'])
+    runtime.last().emit({ kind: 'process.exit', t: 2e9, process: 'orders', cause: 'stop' } as never, started('orders'))
+    expect(told).toEqual([])
+    runtime.last().emit(ready('orders'))
+    expect([told, ask()]).toEqual([[true], 'now'])
   })
 
   it('is done at once where the service has been up, whatever became of it, and where it is none of the lab', async () => {

@@ -1,6 +1,7 @@
+import { isReloading } from '../../stores/hot-reload.ts'
 import { isStarting, type LessonStores, type RunState } from '../../stores/index.ts'
 
-/** Whether a service can accept requests: `later` while it starts for the first time, `never` if no lab runs. */
+/** Whether a service can accept requests: `later` while it starts for the first time or takes on an edit, `never` if no lab runs. */
 type Reach = 'now' | 'later' | 'never'
 
 /**
@@ -25,6 +26,7 @@ export function whenUp({ run }: Pick<LessonStores, 'run'>, service: string, sett
 function reachOf(state: RunState, service: string): Reach {
   if (isStarting(state)) return 'later'
   if (state.status !== 'running' && state.status !== 'paused') return 'never'
+  if (service !== '' && isReloading(state.reload, state.events, state.clock.now)) return 'later'
   const isOwn = state.lab?.services.some(({ name }) => name === service) ?? false
   return !isOwn || hasComeUp(state, service) ? 'now' : 'later'
 }
