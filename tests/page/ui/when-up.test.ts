@@ -49,7 +49,8 @@ describe('what is asked of a service that is on its way up', () => {
     runtime.last().emit({ kind: 'process.exit', t: 2e9, process: 'orders', cause: 'stop' } as never, started('orders'))
     expect(told).toEqual([])
     runtime.last().emit(ready('orders'))
-    expect([told, ask()]).toEqual([[true], 'now'])
+    expect(told).toEqual([true])
+    expect(ask()).toBe('now')
   })
 
   it('is done at once where the service has been up, whatever became of it, and where it is none of the lab', async () => {
