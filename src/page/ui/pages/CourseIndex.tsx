@@ -146,7 +146,7 @@ function Today() {
       <Siren aria-hidden="true" />
       <h2 id="today">The incident of the day</h2>
       <p>Ten minutes on call: find the fault and deploy a fix. Everybody gets the same incident, and one attempt.</p>
-      <Link href="/today">Take today’s incident</Link>
+      <Link href="/today">Go to today’s incident</Link>
     </section>
   )
 }
