@@ -1,6 +1,6 @@
 /**
  * The steps of a learner who follows a lesson's text, first with the starter, then with the solution. Names are those
- * of live links.
+ * of live links. exercises.test.ts takes them in Node, and tests/browser/walk in the page.
  */
 export interface Walk {
   start: string[]
@@ -250,7 +250,7 @@ export const WALKS: Record<string, Walk> = {
       'send order-a-teapot',
       'wait 1',
     ],
-    solution: [],
+    solution: ['send order-a-teapot', 'wait 2'],
   },
   '03-event-driven/03-dead-letters': {
     start: [

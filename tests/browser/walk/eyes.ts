@@ -15,13 +15,14 @@ export function whyUnseen({ selector, text }: Target): string {
     const named = element.closest('[aria-label]')?.getAttribute('aria-label')
     return `<${element.localName}>${named ? ` in "${named}"` : ''}`
   }
+  /** Text for screen readers is kept in a box of one pixel. */
+  const isOnlySpoken = (element: Element): boolean =>
+    element.closest('.visually-hidden') !== null || (element.clientWidth === 1 && element.clientHeight === 1)
   const textNodes = (element: Element): Text[] => {
     const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
     const nodes: Text[] = []
     while (walker.nextNode()) nodes.push(walker.currentNode as Text)
-    return nodes.filter(
-      ({ parentElement: parent }) => parent!.checkVisibility() && !parent!.closest('.visually-hidden'),
-    )
+    return nodes.filter(({ parentElement: parent }) => parent!.checkVisibility() && !isOnlySpoken(parent!))
   }
   interface Line {
     box: DOMRect

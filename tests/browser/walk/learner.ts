@@ -98,12 +98,16 @@ export class Learner {
     if (verb === 'send' && ends().includes(undefined)) await lab.until('no response came', () => ends().every(Boolean))
     await lab.drawn()
 
-    const last = ends().at(-1)
-    if (last === undefined) return this.#witness.sees('the waiting request', '[aria-label="Response"]', /Waiting/)
-    const isAnswered = last.kind === 'http.response'
-    await this.#witness.sees('the status', CONTENT.requests!, isAnswered ? new RegExp(`${last.status}`) : undefined)
-    if (isAnswered && last.body.size > 0) await this.#witness.sees('the body', testId('response-body'), sight?.shows)
-    await this.#witness.mayPhotograph(isAnswered && last.status < 400 ? 'request' : 'failing request')
+    if (ends().includes(undefined)) return this.#witness.sees('the request', '[aria-label="Response"]')
+    // Of several requests, the panel shows the one with the worst outcome.
+    const responses = ends().flatMap((end) => (end?.kind === 'http.response' ? [end] : []))
+    const isAnswered = responses.length === ends().length
+    const statuses = new RegExp([...new Set(responses.map(({ status }) => status))].join('|'))
+    await this.#witness.sees('the status', CONTENT.requests!, isAnswered ? statuses : undefined)
+    if (isAnswered && responses.every(({ body }) => body.size > 0))
+      await this.#witness.sees('the body', testId('response-body'), sight?.shows)
+    const isGood = isAnswered && responses.every(({ status }) => status < 400)
+    await this.#witness.mayPhotograph(isGood ? 'request' : 'failing request')
   }
 
   /** A fault that has struck is still active, and the text says to click its link twice. */

@@ -56,12 +56,15 @@ export const SIGHTS: Record<string, Sight[]> = {
     { link: 'logs', shows: /(Connect|Read)Timeout/ },
   ],
   '04-resilience/06-first-chaos-experiment': [{ link: 'faults', at: '[aria-label="Active faults"] li' }],
-  '05-observability/01-logs': [{ link: 'logs', nth: 1, shows: /payment failed/ }],
+  '05-observability/01-logs': [
+    { link: 'logs', shows: /payment failed/ },
+    { link: 'logs', nth: 3, shows: /JSONDecodeError/ },
+  ],
   '05-observability/03-traces': [{ link: 'traces', shows: /POST.*orders/ }],
   '05-observability/04-alerts': [{ link: 'logs', after: 120, filter: 'ring', shows: /RING RING/ }],
   '05-observability/05-culprit': [
     { link: 'logs', shows: /payments is slow/ },
-    { link: 'metrics', after: 20, shows: /fraud.*\b[12]\.\d+\ss/ },
+    { link: 'metrics', after: 20, shows: /^fraud.*1\.\d+\ss$/ },
     { link: 'traces', filter: 'teapot', shows: /purchases/ },
     { link: 'logs', nth: 2, filter: 'judged', shows: /orders=\d+/ },
   ],
