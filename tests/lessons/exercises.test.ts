@@ -29,7 +29,7 @@ def test_walk(lab):
         verb, name = line.split(" ")
         if verb == "send":
             lab.burst(**requests[name])
-        elif verb == "begin":
+        elif verb in ("begin", "probe"):
             lab.burst(**{**requests[name], "timeout": 0.01})
         elif verb == "inject":
             active[name] = lab.arm(**faults[name])

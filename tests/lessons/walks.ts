@@ -1,6 +1,7 @@
 /**
  * The steps of a learner who follows a lesson's text, first with the starter, then with the solution. Names are those
- * of live links. exercises.test.ts takes them in Node, and tests/browser/walk in the page.
+ * of live links. `send` waits for the response, `begin` does not, and `probe` stands for an experiment's request that
+ * times out. exercises.test.ts takes them in Node, and tests/browser/walk in the page.
  */
 export interface Walk {
   start: string[]
@@ -397,7 +398,7 @@ export const WALKS: Record<string, Walk> = {
       'inject slow-payments',
       'send ask-orders-for-its-health',
       'send show-an-order',
-      'begin show-an-order',
+      'probe show-an-order',
       'clear slow-payments',
     ],
     solution: ['inject slow-payments', 'send show-an-order'],

@@ -11,6 +11,7 @@ import { CONTENT, testId } from './sights.ts'
 import type { Witness } from './witness.ts'
 
 const LINKS = 'article :is(a[data-request], a[data-fault], a[data-panel], a[data-file])'
+const PROBE = { timeout: 50 }
 
 /** Does what a learner does in the page, and has the witness look after each click. */
 export class Learner {
@@ -150,6 +151,10 @@ export class Learner {
     await (await this.#find(link)).click()
     const panel = this.#page.getByRole('tabpanel', { name: new RegExp(`^${PANEL_TITLES[id]}`) })
     await panel.waitFor()
+    if (id === 'logs' && (await this.#button('Latest').isVisible()))
+      await this.#witness.reports('the logs have left their end, although nobody has scrolled')
+    const service = panel.getByRole('combobox', { name: 'Entries of' })
+    if (sight?.service !== undefined) await service.selectOption(sight.service)
     const filter = panel.getByRole('searchbox').first()
     if (sight?.filter !== undefined) await filter.fill(sight.filter)
     for (const name of sight?.press ?? []) await panel.getByRole('button', { name }).first().click()
@@ -163,6 +168,7 @@ export class Learner {
     if (id !== 'checks' && !(await (await this.#find(link)).evaluate((a) => a.closest('details') !== null)))
       await this.#witness.mayPhotograph(sight === undefined ? 'panel' : 'promise')
     if (sight?.filter !== undefined) await filter.clear()
+    if (sight?.service !== undefined) await service.selectOption('')
   }
 }
 
@@ -172,7 +178,7 @@ function commandFor({ verb, name }: Move, { requests, faults }: ShownLesson): Wo
   if (verb === 'clear') return { type: 'clear', id: name }
   if (verb === 'inject') return { type: 'arm', id: name, spec: named(faults).spec, scope: named(faults).scope }
   const { method, url, headers, body } = named(requests)
-  return { type: 'http', request: { id: name, method, url, headers, body } }
+  return { type: 'http', request: { id: name, method, url, headers, body, ...(verb === 'probe' && PROBE) } }
 }
 
 const isCommand = ({ kind }: LabEvent): boolean => kind === 'command'

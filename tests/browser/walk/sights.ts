@@ -12,6 +12,8 @@ export interface Sight {
   /** What the sentence says to type into the panel's filter, and the buttons that it says to press there. */
   filter?: string
   press?: string[]
+  /** The service whose log the sentence names. */
+  service?: string
   /** A selector, if the promise is about something besides the panel's usual content. */
   at?: string
   /** Text that has to be in view there. */
@@ -49,7 +51,7 @@ export const SIGHTS: Record<string, Sight[]> = {
   '02-one-to-many/09-contract': [{ link: 'logs', shows: /KeyError/ }],
   '03-event-driven/06-event-versions': [
     { link: 'logs', shows: /I stop here/ },
-    { link: 'logs', nth: 2, shows: /sales.*I stop here/ },
+    { link: 'logs', nth: 2, service: 'sales', shows: /I stop here/ },
   ],
   '04-resilience/01-timeouts': [
     { link: 'show-an-order', shows: /"payment": "paid"/ },
