@@ -190,7 +190,7 @@ export const ROWS: Row[] = [
     sizes: [1, 10, 1000],
     at: (millions) => web(`total = 0\nfor i in range(${millions} * 1_000_000):\n    total += i\nprint("done")\n`),
     done: /done/,
-    past: /ran too long.*30 million turns/,
+    past: /ran too long.*30 million iterations/,
   },
   {
     name: 'recursion',
