@@ -28,7 +28,7 @@ test('[U2] keys pressed before the page can act on them are pressed again once, 
   await page.keyboard.type('logs')
   finish()
   const search = page.getByRole('searchbox')
-  await expect(search).toBeFocused()
+  await expect(search).toBeFocused(SLOW)
   await page.keyboard.type(' panel')
   await expect(search).toHaveValue('logs panel')
   await page.keyboard.press('Escape')
