@@ -42,7 +42,7 @@ const server = await serve({ root: path.resolve(values.root), port: 0, base: '/'
 const args = [...CHROMIUM_FLAGS, '--disable-lcd-text']
 const browser = await chromium.launch({ executablePath: ensureChromium(), args })
 try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' })
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
   page.setDefaultTimeout(60_000)
   await page.goto(server.url + LESSON)
   await playLesson(page)

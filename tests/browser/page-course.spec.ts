@@ -71,7 +71,7 @@ test('[K2] [K3] the first page searches the texts of all lessons, and a term exp
     .first()
     .click()
   await expect(page).toHaveURL(/#\/lesson\/03-event-driven\/01-keys-partitions-and-order$/)
-  await editorReady(page)
+  await page.getByRole('tablist', { name: 'Panels' }).waitFor()
   const heading = page.locator('article h2:focus')
   await expect(heading).toBeInViewport()
   await expect(heading).not.toHaveText('Keys, partitions and order')

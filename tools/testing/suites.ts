@@ -307,6 +307,11 @@ export const SUITES: Suite[] = [
     dependsOn: [...LAB, ...PAGE, 'src/cli/site/serve.ts'],
   },
   {
+    name: 'browser-accessible-lab',
+    files: ['tests/browser/page-a11y-lab.spec.ts'],
+    dependsOn: [...PAGE, 'lessons'],
+  },
+  {
     name: 'browser-looks',
     files: ['tests/browser/page-a11y*.spec.ts', 'tests/browser/page-touch.spec.ts'],
     dependsOn: PAGE,
@@ -324,8 +329,15 @@ export const SUITES: Suite[] = [
   ...foldersIn('lessons').map(walks),
   {
     name: 'browser-editor',
-    files: ['blocked', 'busy', 'early', 'edit*', 'k*', 'newcomer', 'python', 'room', 'trouble', 'undo'].map(
+    files: ['blocked', 'busy', 'early', 'edit*', 'k*', 'newcomer', 'python', 'trouble', 'undo'].map(
       (name) => `tests/browser/page-${name}.spec.ts`,
+    ),
+    dependsOn: [...LAB, ...PAGE, 'lessons', 'src/course/lesson'],
+  },
+  {
+    name: 'browser-workbench',
+    files: ['page-room', 'page-files', 'page-database', 'panel-map', 'panel-requests'].map(
+      (name) => `tests/browser/${name}.spec.ts`,
     ),
     dependsOn: [...LAB, ...PAGE, 'lessons', 'src/course/lesson'],
   },

@@ -39,7 +39,7 @@ describe.each(lessons.map((l) => [l.lesson.id, l] as const))(
       expect(missingBeforeMerge({ lesson, mutants, wrongRepairs })).toEqual([])
     })
 
-    it('has code in its text that is seen whole at 1440 px', () => {
+    it('has code in its text that is seen whole on a laptop', () => {
       const code = lesson.prose.flatMap(({ html }) =>
         [...html.matchAll(/<pre class="shiki.*?<\/pre>/gs)].map(([pre]) =>
           pre.replace(/<[^>]*>/g, '').replace(/&[^;]+;/g, '.'),
