@@ -8,7 +8,7 @@ import { takeTyping } from '../commands/early-input.ts'
 import { classes, IconButton } from '../design/index.ts'
 import { editorActions } from '../editor/actions.ts'
 import { MOST_LINES, type Found, type FoundLine, type Query, type SearchResult } from './find-in-files.ts'
-import { Tree, type TreeRow } from './Tree.tsx'
+import { Tree, type TreeRow } from '../design/Tree.tsx'
 import { useSearch } from './use-search.ts'
 import styles from './files.module.css'
 

@@ -10,7 +10,7 @@ import { editorActions } from '../editor/actions.ts'
 import { useProblems } from '../editor/use-markers.ts'
 import type { Naming } from '../lesson/NameDialog.tsx'
 import { fileRows, foldersAbove, type FileRow } from './file-rows.ts'
-import { Tree } from './Tree.tsx'
+import { Tree } from '../design/Tree.tsx'
 import styles from './files.module.css'
 
 const NameDialog = lazy(async () => ({ default: (await import('../commands/overlays.ts')).NameDialog }))

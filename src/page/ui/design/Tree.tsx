@@ -1,5 +1,6 @@
 import { useRef, useState, type CSSProperties, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react'
 import { ChevronDown, ChevronRight } from 'lucide-react'
+import { classes } from './classes.ts'
 import styles from './Tree.module.css'
 
 export interface TreeRow {
@@ -24,6 +25,9 @@ interface TreeProps<Row extends TreeRow> {
   /** Called for a row without children. `isByEnter`: the learner wants to continue in what it opens. */
   onOpen(row: Row, isByEnter: boolean): void
   onRename?(row: Row): void
+  /** Rows with children can be opened too. Only the chevron and the arrow keys then collapse them. */
+  opensParents?: boolean
+  className?: string | undefined
 }
 
 /** Letters that are typed within so many milliseconds of each other form one prefix. */
@@ -31,12 +35,13 @@ const TYPING_MS = 700
 
 /** A tree with the keys of the WAI-ARIA pattern: arrows, Home, End, Enter, Space, and a name's first letters. */
 export function Tree<Row extends TreeRow>(props: TreeProps<Row>) {
-  const { label, rows, selected, labelOf, render, onToggle, onOpen, onRename } = props
+  const { label, rows, selected, labelOf, render, onToggle, onOpen, onRename, opensParents, className } = props
   const tree = useRef<HTMLDivElement>(null)
   const typed = useRef({ prefix: '', at: 0 })
   const [focused, setFocused] = useState('')
   const tabStop = [focused, selected].find((id) => rows.some((row) => row.id === id)) ?? rows[0]?.id
-  const act = (row: Row, isByEnter: boolean) => (row.isExpanded === undefined ? onOpen(row, isByEnter) : onToggle(row))
+  const act = (row: Row, isByEnter: boolean) =>
+    opensParents || row.isExpanded === undefined ? onOpen(row, isByEnter) : onToggle(row)
 
   const onKeyDown = (event: KeyboardEvent, at: number) => {
     const { key, target, currentTarget, ctrlKey, metaKey, altKey, timeStamp } = event
@@ -57,7 +62,7 @@ export function Tree<Row extends TreeRow>(props: TreeProps<Row>) {
 
   const places = placesAmongSiblings(rows)
   return (
-    <div ref={tree} role="tree" aria-label={label} className={styles.tree}>
+    <div ref={tree} role="tree" aria-label={label} className={classes(styles.tree, className)}>
       {rows.map((row, at) => (
         <div
           key={row.id}
@@ -75,7 +80,14 @@ export function Tree<Row extends TreeRow>(props: TreeProps<Row>) {
           onKeyDown={(event) => onKeyDown(event, at)}
           onClick={(event) => isOnRow(event) && act(row, false)}
         >
-          <span className={styles.chevron}>
+          <span
+            className={styles.chevron}
+            onClick={(event) => {
+              if (row.isExpanded === undefined) return
+              event.stopPropagation()
+              onToggle(row)
+            }}
+          >
             {row.isExpanded !== undefined && (row.isExpanded ? <ChevronDown /> : <ChevronRight />)}
           </span>
           {render(row, row.id === tabStop)}
