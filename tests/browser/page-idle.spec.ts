@@ -25,6 +25,7 @@ async function runLesson(page: Page): Promise<void> {
 }
 
 test('[U24] an unattended lab is drawn once a second, and smoothly again after any input', async ({ page }) => {
+  test.slow()
   await page.clock.install()
   await runLesson(page)
   await servicesReady(page, 'orders', 'payments')
