@@ -29,14 +29,17 @@ test('[U43] a screen reader is told what happens in a lab, once, and nothing whi
   let count = 0
   /** Waits until exactly this has been said since the last call, in any order and grouping. */
   const expectSaid = async (...sentences: (string | RegExp)[]) => {
-    const news = async () => (await heard()).slice(count).flatMap((words) => words.split(/(?<=\.) /))
+    const news = async () =>
+      (await heard())
+        .slice(count)
+        .flatMap((words) => words.replace(/(\w+) and (\w+) came up/, '$1 came up. $2 came up').split(/(?<=\.) /))
     const wanted = sentences.map((one) => (typeof one === 'string' ? one : expect.stringMatching(one)))
     await expect.poll(news, SLOW).toEqual(expect.arrayContaining(wanted))
     expect(await news()).toHaveLength(sentences.length)
     count = (await heard()).length
   }
   await button(page, 'Run').click()
-  await expectSaid('Lab starting.', 'Lab running.', /^(orders and payments|payments and orders) came up\.$/)
+  await expectSaid('Lab starting.', 'Lab running.', 'orders came up.', 'payments came up.')
   await link(page, 'show an order').click()
   await expectSaid('Status 200 for GET /orders/o-1.', 'Done: Run it')
 

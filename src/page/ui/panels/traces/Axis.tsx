@@ -22,7 +22,7 @@ export const Axis = memo(function Axis({ times }: { times: Times }) {
   const track = useRef<HTMLDivElement>(null)
   const { width } = useSize(track)
   const { step, at } = ticks(range, Math.max(1, width / TICK_PX))
-  const last = range.to - (TICK_PX / 2 / Math.max(width, TICK_PX)) * (range.to - range.from)
+  const last = range.to - (TICK_PX / Math.max(width, TICK_PX)) * (range.to - range.from)
   return (
     <div className={styles.axis} aria-hidden="true">
       <span />
