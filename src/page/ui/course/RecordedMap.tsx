@@ -14,6 +14,17 @@ const responses = recording.events.flatMap((event) =>
 )
 const meaningOf = (status: number) => (status < 500 ? 'healthy' : 'failed')
 
+/** They never change, so they are not rendered again as the clock moves. */
+const MARKS = (
+  <div className={styles.marks} aria-hidden="true">
+    {responses.map(({ seq, t, status }) => (
+      <span key={seq} style={{ left: `${(100 * t) / end}%` }}>
+        <Mark meaning={meaningOf(status)} />
+      </span>
+    ))}
+  </div>
+)
+
 /** Everything that is drawn from the recorded log: the map, a mark for each response, and the latest response. */
 export default function RecordedMap({ now }: { now: number }) {
   const [playback] = useState(() => playBack(recording, speed))
@@ -36,13 +47,7 @@ export default function RecordedMap({ now }: { now: number }) {
           </samp>
         )}
       </p>
-      <div className={styles.marks} aria-hidden="true">
-        {responses.map(({ seq, t, status }) => (
-          <span key={seq} style={{ left: `${(100 * t) / end}%` }}>
-            <Mark meaning={meaningOf(status)} />
-          </span>
-        ))}
-      </div>
+      {MARKS}
     </>
   )
 }
