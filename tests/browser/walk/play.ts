@@ -1,4 +1,3 @@
-import { CHROMIUM_FLAGS, findChromium } from '../../../src/cli/browser/chromium.ts'
 import { messageOf } from '../../../src/lib/error-message.ts'
 import { WALKS } from '../../lessons/walks.ts'
 import { LAPTOP, SLOW } from '../page.ts'
@@ -9,16 +8,12 @@ import { planOf, type Move } from './plan.ts'
 import { SIGHTS } from './sights.ts'
 import { Witness } from './witness.ts'
 
-/** Even headless, Chromium renders the pop-ups of its address bar for each test, which takes seconds. */
-const NO_OMNIBOX = '--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup'
-
 /** Declares a test for each lesson whose id begins with `prefix`. */
 export function playLessons(prefix: string): void {
   test.use({
     viewport: LAPTOP,
     actionTimeout: 30_000,
     contextOptions: { reducedMotion: 'reduce' },
-    launchOptions: { executablePath: findChromium() ?? undefined, args: [...CHROMIUM_FLAGS, NO_OMNIBOX] },
   })
   test.describe.configure({ timeout: 600_000 })
   for (const id of Object.keys(WALKS).filter((one) => one.startsWith(prefix))) {
