@@ -12,7 +12,14 @@ import { openDatabase } from '../stores/persist/database.ts'
 import { answersOf, journalOf, localFolderJournal, localSettings, sittingsOf } from '../stores/persist/local.ts'
 import { attempt, readJson } from '../stores/persist/storage.ts'
 import { openTabChannel } from '../stores/persist/tabs.ts'
-import { createStores, pageTimers, type AppStores, type Place, type StorePorts } from '../stores/index.ts'
+import {
+  createStores,
+  pageTimers,
+  type AppStores,
+  type Place,
+  type ProjectStorage,
+  type StorePorts,
+} from '../stores/index.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
@@ -94,6 +101,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
         draw: (below) => crypto.getRandomValues(new Uint32Array(1))[0]! % below,
       })
     })
+  let projects: ProjectStorage | undefined
   const ports: StorePorts = {
     runtime,
     host: host === null ? undefined : new URL(host).host,
@@ -120,6 +128,8 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     sittings: sittingsOf(owner),
     answers: answersOf(owner),
     checkpoints: async () => (await import('../stores/persist/checkpoint-database.ts')).openCheckpoints(owner),
+    projects: async () =>
+      (projects ??= (await import('../stores/persist/project-database.ts')).openProjectDatabase(owner, ports.now)),
     versions,
     tabs: openTabChannel(owner),
     platform: platform?.store,

@@ -1,8 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { ChecksStore } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
-import type { FileContent, Files, LeftOut, Lesson, ProseSection, RunLink } from './contract.ts'
+import type { FileContent, Files, LeftOut, Lesson, RunLink } from './contract.ts'
 import type { Autosave } from './persist/autosave.ts'
+import type { OpenProject } from './playground/types.ts'
 import type { Arrival } from './replay.ts'
 import type { RunStore } from './run-state.ts'
 import type { SittingStore } from './sitting/state.ts'
@@ -34,6 +35,8 @@ export interface LessonStores {
   shared: Shared | null
   /** The folder that contains these files; null in a lesson. */
   folder: OpenFolder | null
+  /** Only in a project of the playground. */
+  playground?: OpenProject
   /** The workspace as a project for the learner's own machine, by path. */
   project(): Promise<Files>
   /** Returns the path of a link to the moment in view. Rejects with an error that has a `help`. */
@@ -58,8 +61,6 @@ export interface FolderState {
 export interface OpenFolder {
   name: string
   store: StoreApi<FolderState>
-  /** Returns the folder's README as safe HTML. */
-  renderReadme(text: string): Promise<ProseSection[]>
   /** Adds a first service to a folder without a lab. */
   addFirstFiles(): Promise<void>
 }
@@ -81,3 +82,7 @@ export interface Shared {
   /** Makes the shared files the learner's own work. Returns '' or, in words for the learner, why that is impossible. */
   takeOver(): Promise<string>
 }
+
+/** Whether the files are a project of the learner's own, in a folder or in the playground, and not a lesson's. */
+export const isOwnProject = ({ folder, playground }: Pick<LessonStores, 'folder' | 'playground'>): boolean =>
+  folder !== null || playground !== undefined

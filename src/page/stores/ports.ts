@@ -20,6 +20,7 @@ import type {
   WorldCommand,
 } from './contract.ts'
 import type { PlatformStore } from './learning-platform.ts'
+import type { ProjectStorage } from './playground/types.ts'
 import type { Place } from './runtime-choice.ts'
 import type { CheckpointStorage, DraftStorage, FolderJournal, Journal, TabChannel } from './persist/types.ts'
 
@@ -78,6 +79,8 @@ export interface StorePorts {
   answers?: AnswerStorage
   /** Where sittings keep their checkpoints. Loaded when first used. */
   checkpoints?(): Promise<CheckpointStorage>
+  /** Where the playground keeps its projects. Loaded when first used. */
+  projects(): Promise<ProjectStorage>
   /** What the site was built from. */
   versions?: SiteVersions | undefined
   timers: Timers

@@ -11,7 +11,7 @@ import type { ProgressState } from './progress.ts'
 import { createDisplayedLog, type DisplayedLog, type Frames } from './displayed-log.ts'
 import { isStarting, type RunState } from './run-state.ts'
 import type { SettingsState } from './settings.ts'
-import type { LessonStores } from './lesson-stores.ts'
+import { isOwnProject, type LessonStores } from './lesson-stores.ts'
 import type { AppStores } from './stores.ts'
 import type { LogSource, UiState } from './ui.ts'
 import type { WorkspaceState } from './workspace.ts'
@@ -76,10 +76,11 @@ export const useWorkspace = <T,>(select: (state: WorkspaceState) => T): T => use
 export const useRun = <T,>(select: (state: RunState) => T): T => use(useLessonStores().run, select)
 export const useChecks = <T,>(select: (state: ChecksState) => T): T => use(useLessonStores().checks, select)
 export const useUi = <T,>(select: (state: UiState) => T): T => use(useLessonStores().ui, select)
-/** The number of checks before any has run: those of the lesson, or those that the folder contains now. */
+/** The number of checks before any has run: those of the lesson, or those that the project contains now. */
 export function useCheckCount(): number {
-  const { lesson, folder } = useLessonStores()
-  return useWorkspace((workspace) => countChecks(folder === null ? lesson.checks : textsOf(checksIn(workspace.files))))
+  const stores = useLessonStores()
+  const isOwn = isOwnProject(stores)
+  return useWorkspace((workspace) => countChecks(isOwn ? textsOf(checksIn(workspace.files)) : stores.lesson.checks))
 }
 
 export const useLesson = (): Lesson => useLessonStores().lesson

@@ -1,10 +1,20 @@
-import type { Folder, Glossary, Lesson, LessonCard, LessonSearchText, RunLink, Verdict } from './contract.ts'
+import type {
+  Folder,
+  Glossary,
+  Lesson,
+  LessonCard,
+  LessonSearchText,
+  ProseSection,
+  RunLink,
+  Verdict,
+} from './contract.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import { autosaveWorkspace, loadDraft } from './persist/autosave.ts'
 import type { Draft } from './persist/types.ts'
 import { openOwnRun } from './own-run.ts'
 import type { ProjectFiles } from './files.ts'
 import type { PlatformStore } from './learning-platform.ts'
+import type { Projects } from './playground/types.ts'
 import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from './ports.ts'
 import type { Brought } from './progress-transfer.ts'
 import { createProgress, type ProgressStore } from './progress.ts'
@@ -54,6 +64,11 @@ export interface AppStores {
   /** The ways to open a folder on the learner's machine. */
   folders: FolderPicker
   openFolder(folder: Folder): Promise<LessonStores>
+  /** The playground's projects. Loaded when first used. */
+  projects(): Promise<Projects>
+  openProject(id: string): Promise<LessonStores>
+  /** Renders a README as safe HTML, in sections. */
+  renderReadme(text: string): Promise<ProseSection[]>
   /** The lab that the host runs from its own folder; null where the page has no host. */
   openHosted: (() => Promise<LessonStores>) | null
   /** Opens the run of somebody's folder from a link. */
@@ -87,6 +102,11 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     await closing
     const stores = await open()
     return { ...stores, dispose: () => (closing = stores.dispose()) }
+  }
+
+  const projects = async () => {
+    await closing
+    return (await import('./playground/projects.ts')).createProjects(await ports.projects(), ports)
   }
 
   const { host, joinHost } = ports
@@ -140,6 +160,16 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     finishedSitting: async (id) =>
       new (await import('./sitting/saved-sitting.ts')).KeptSitting(ports.sittings, id).finished(),
     loadIncidents: async () => (await import('./sitting/incident-history.ts')).readIncidents(ports.sittings),
+    projects,
+    renderReadme: ports.renderReadme,
+    openProject: (id) =>
+      whenClosed(async () =>
+        (await import('./playground/open.ts')).openProject(id, {
+          projects: await projects(),
+          settings,
+          ports: { ...ports, ...ports.ofProjects },
+        }),
+      ),
     openHosted: hosted === null ? null : () => whenClosed(hosted),
     openSharedFolder: (link) =>
       whenClosed(async () => (await shared()).openSharedFolder(link, settings, { ...ports, ...ports.ofProjects })),

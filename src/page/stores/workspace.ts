@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { FileContent, Lesson } from './contract.ts'
+import type { FileContent, FileEdits, Lesson } from './contract.ts'
 import { applyEdits, editsOf, isSame, isWithin, pathProblem, placeProblem, type ProjectFiles } from './files.ts'
 import type { Draft } from './persist/types.ts'
 
@@ -68,6 +68,8 @@ export interface WorkspaceState {
   resetAll(): void
   /** Restores a loss, including its tabs. Whatever it replaces can be restored in turn. Returns the same as `add`. */
   bringBack(loss: Loss): string
+  /** Changes several files in one step that can be undone, and shows one of them. */
+  applyEdits(edits: FileEdits, show?: string): void
   /** Puts the result of a correction into the learner's file. */
   correct(path: string, file: FileContent | null): void
   /** Marks the lesson's corrections as seen. */
@@ -157,6 +159,11 @@ export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceS
         if (isNewer) lose('replacing', back, rest, left)
         else change(back, { ...rest, lost: left })
         return ''
+      },
+      applyEdits(edits, show = get().active) {
+        const files = applyEdits(get().files, edits)
+        const open = [...new Set([...get().open, show])].filter((path) => files[path] !== undefined)
+        lose('replacing', files, { open, active: open.includes(show) ? show : (open[0] ?? '') })
       },
       correct(path, file) {
         const files = applyEdits(get().files, { [path]: file })

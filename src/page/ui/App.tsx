@@ -21,6 +21,8 @@ const PartReview = lazy(async () => ({ default: (await around()).PartReview }))
 const ProgressPage = lazy(async () => ({ default: (await around()).ProgressPage }))
 const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
 const AccessibilityPage = lazy(() => import('./pages/AccessibilityPage.tsx'))
+const PlaygroundHome = lazy(() => import('./playground/PlaygroundHome.tsx'))
+const ProjectLoader = lazy(() => import('./playground/ProjectLoader.tsx'))
 const SittingLoader = lazy(async () => ({ default: (await import('./sitting/SittingLoader.tsx')).SittingLoader }))
 const PlatformBar = lazy(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
 
@@ -79,6 +81,18 @@ function Pages() {
         <Suspense>
           <FolderLoader key="choose" choose />
         </Suspense>
+      </Route>
+      <Route path="/playground">
+        <Suspense>
+          <PlaygroundHome />
+        </Suspense>
+      </Route>
+      <Route path="/playground/:id">
+        {({ id }) => (
+          <Suspense>
+            <ProjectLoader key={id} id={id} />
+          </Suspense>
+        )}
       </Route>
       {/* An address may name one of the lesson's headings after its id. */}
       <Route path="/lesson/:part/:name/*?">

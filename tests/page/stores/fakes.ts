@@ -16,6 +16,7 @@ import type {
 import * as runLinks from '../../../src/page/app/run-links.ts'
 import { fakeRuntime, type FakeRuntime } from '../ui/fake-runtime.ts'
 import { sampleLesson } from '../ui/sample-lesson.ts'
+import { fakeProjects } from './fake-projects.ts'
 
 /** A browser as the stores see it: the state that its tabs share. */
 export interface FakeBrowser {
@@ -41,6 +42,7 @@ export function fakeBrowser(): FakeBrowser {
   const stored = new Map<string, Draft>()
   const kept = new Map<string, Journalled>()
   const listeners = new Set<(message: TabMessage) => void>()
+  const projects = fakeProjects()
   let ids = 0
   const browser: FakeBrowser = {
     drafts: {
@@ -95,6 +97,7 @@ export function fakeBrowser(): FakeBrowser {
           now: () => Date.UTC(2026, 11, 20),
           drafts: browser.drafts,
           journal: browser.journal,
+          projects: async () => projects,
           tabs,
           readLab: fakeReadLab,
           links: async () => runLinks,

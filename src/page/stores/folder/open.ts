@@ -44,7 +44,6 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
     folder: {
       name: folder.name,
       store,
-      renderReadme: ports.renderReadme,
       async addFirstFiles() {
         const first = await ports.folders.firstFiles()
         for (const [path, text] of Object.entries(first))

@@ -255,6 +255,7 @@ const differs = (now: WorkspaceState, before: WorkspaceState) =>
 export function reasonOf(error: unknown): string {
   const name = error instanceof Error ? error.name : ''
   if (name === 'QuotaExceededError') return 'The browser’s storage for this site is full.'
+  if (name === 'NotFoundError') return 'This work was deleted from the browser’s storage.'
   if (name === 'SecurityError' || name === 'InvalidStateError') return 'The browser blocks storage for this site.'
   return 'The browser could not store your work.'
 }

@@ -4,6 +4,7 @@ import { countEdited } from '../lesson/count-edited.ts'
 import {
   canEdit,
   canShare,
+  isOwnProject,
   PANELS,
   PANEL_KEYS,
   PANEL_TITLES,
@@ -152,7 +153,8 @@ function time(stores: LessonStores, page: PageActions): Command[] {
   ]
 }
 
-function files({ lesson, workspace, ui, folder }: LessonStores, page: PageActions): Command[] {
+function files(stores: LessonStores, page: PageActions): Command[] {
+  const { lesson, workspace, ui } = stores
   const { active, open, hold, files: all } = workspace.getState()
   const editing = canEdit(hold)
   const beside = (step: 1 | -1) => {
@@ -246,7 +248,7 @@ function files({ lesson, workspace, ui, folder }: LessonStores, page: PageAction
             title: 'Compare with the solution…',
             group: 'Files',
             keys: 'Alt+S',
-            enabled: folder === null,
+            enabled: !isOwnProject(stores),
             run: page.openSolution,
           } satisfies Command,
         ]),
@@ -255,7 +257,7 @@ function files({ lesson, workspace, ui, folder }: LessonStores, page: PageAction
       title: 'This step is wrong or unclear…',
       group: 'View',
       paletteOnly: true,
-      enabled: folder === null,
+      enabled: !isOwnProject(stores),
       run: page.openReport,
     },
     { id: 'download', title: 'Download the project (zip)', group: 'Files', keys: 'Alt+Shift+S', run: page.download },

@@ -16,6 +16,7 @@ export function CourseHeader() {
       <CourseSearch />
       <ThemeButton />
       <nav className={styles.pages} aria-label="Course">
+        <PageLink href="/playground">Playground</PageLink>
         {hasIncident && <PageLink href="/today">Incident of the day</PageLink>}
         <PageLink href="/progress">Progress</PageLink>
         <PageLink href="/glossary">Glossary</PageLink>

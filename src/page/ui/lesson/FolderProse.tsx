@@ -1,8 +1,6 @@
-import { useEffect, useMemo, useState, type MouseEvent } from 'react'
+import { useMemo, useState, type MouseEvent } from 'react'
 import { useStore } from 'zustand/react'
-import { textOf } from '../../../contract/files.ts'
 import { labFileIn } from '../../../contract/lab.ts'
-import type { ProseSection } from '../../../contract/lesson.ts'
 import { messageOf } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import { findNestedProjects, useLessonStores, useWorkspace, type OpenFolder } from '../../stores/index.ts'
@@ -11,14 +9,13 @@ import { Sections } from './LessonText.tsx'
 import { OpeningHeading } from './OpeningHeading.tsx'
 import { PANE } from './panes.ts'
 import { followProseLink } from './prose-links.ts'
+import { useReadme } from './use-readme.ts'
 import styles from './Prose.module.css'
-
-const README = 'README.md'
 
 /** The text beside a folder's code: its README, and what can be done with the folder here. */
 export function FolderProse({ folder }: { folder: OpenFolder }) {
   const stores = useLessonStores()
-  const sections = useReadme(folder)
+  const sections = useReadme()
   const onClick = (event: MouseEvent<HTMLElement>) => {
     const link = event.target instanceof Element ? event.target.closest('a') : null
     if (link !== null && followProseLink(link, stores)) event.preventDefault()
@@ -49,26 +46,6 @@ export function FolderProse({ folder }: { folder: OpenFolder }) {
       )}
     </article>
   )
-}
-
-function useReadme(folder: OpenFolder): readonly ProseSection[] {
-  const text = useWorkspace((workspace) => textOf(workspace.files, README) ?? '')
-  const [sections, setSections] = useState<readonly ProseSection[]>([])
-  useEffect(() => {
-    let left = false
-    if (text.trim() === '') setSections([])
-    else
-      void folder.renderReadme(text).then(
-        (next) => {
-          if (!left) setSections(next)
-        },
-        () => {},
-      )
-    return () => {
-      left = true
-    }
-  }, [folder, text])
-  return sections
 }
 
 function Facts({ folder }: { folder: OpenFolder }) {

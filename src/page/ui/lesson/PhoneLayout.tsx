@@ -1,6 +1,14 @@
 import { Suspense, useEffect, useRef } from 'react'
 import { BookOpen, Code, Network, Play, Square } from 'lucide-react'
-import { HOSTED, useLessonStores, useRun, useStarting, useUi, type Sheet } from '../../stores/index.ts'
+import {
+  HOSTED,
+  useLessonStores,
+  useRun,
+  useStarting,
+  useUi,
+  type LessonStores,
+  type Sheet,
+} from '../../stores/index.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { classes } from '../design/index.ts'
 import { DeployButton } from '../sitting/lazy-sitting.ts'
@@ -62,12 +70,18 @@ export function PhoneLayout() {
   )
 }
 
+function subjectOf({ sitting, folder, playground, lesson }: LessonStores): string {
+  if (sitting !== undefined) return 'Sitting'
+  if (folder !== null) return 'Folder'
+  if (playground !== undefined) return 'Project'
+  return lesson.id === HOSTED ? 'Host' : 'Lesson'
+}
+
 function BottomBar() {
   const sheet = useUi((ui) => ui.sheet)
   const showSheet = useUi((ui) => ui.showSheet)
-  const { folder, lesson, sitting } = useLessonStores()
-  const about =
-    sitting !== undefined ? 'Sitting' : folder !== null ? 'Folder' : lesson.id === HOSTED ? 'Host' : 'Lesson'
+  const stores = useLessonStores()
+  const { sitting } = stores
   return (
     <nav className={styles.bar} aria-label="Lesson, code, lab">
       {SHEETS.map(({ id, title, Icon }) => (
@@ -79,7 +93,7 @@ function BottomBar() {
           onClick={() => showSheet(id)}
         >
           <Icon aria-hidden="true" />
-          {id === 'prose' ? about : title}
+          {id === 'prose' ? subjectOf(stores) : title}
         </button>
       ))}
       {sitting === undefined ? (

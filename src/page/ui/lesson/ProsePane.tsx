@@ -11,6 +11,7 @@ import styles from './Pane.module.css'
 
 /** Most learners never open a folder of their own. */
 const FolderProse = lazy(async () => ({ default: (await import('./FolderProse.tsx')).FolderProse }))
+const ProjectPane = lazy(() => import('../playground/ProjectPane.tsx'))
 
 export function ProsePane() {
   return useLessonStores().sitting === undefined ? (
@@ -23,12 +24,16 @@ export function ProsePane() {
 }
 
 function TextPane() {
-  const { folder, lesson } = useLessonStores()
+  const { folder, playground, lesson } = useLessonStores()
   const place = useReadingPlace(lesson.id)
   return (
     <div className={styles.pane}>
       <div className={styles.scroll} tabIndex={-1} {...place}>
-        {folder === null ? (
+        {playground !== undefined ? (
+          <Suspense>
+            <ProjectPane project={playground} />
+          </Suspense>
+        ) : folder === null ? (
           <>
             <Prose />
             <ReportLink />

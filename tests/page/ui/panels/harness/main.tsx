@@ -50,6 +50,7 @@ const app = createStores(
     journal: { write() {}, read: () => null, clear() {} },
     folders: { served: null, pick: null, last: async () => null, firstFiles: async () => ({}) },
     folderJournal: { write() {}, read: () => null, clear() {} },
+    projects: () => Promise.reject(new Error('This page has no playground.')),
     renderReadme: async () => [],
     tabs: { post() {}, listen: () => () => {} },
     progress: { load: async () => [], save: async () => {} },

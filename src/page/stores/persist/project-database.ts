@@ -1,0 +1,101 @@
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
+import { editsOf, type Files } from '../contract.ts'
+import { draftIdOf, projectIdOf } from '../playground/ids.ts'
+import type { ProjectCard, ProjectStorage } from '../playground/types.ts'
+import type { Draft } from './types.ts'
+
+interface Tables extends DBSchema {
+  cards: { key: string; value: ProjectCard }
+  /** The files that each project was created with. They are written once; a save writes only the draft. */
+  starts: { key: string; value: Files }
+  drafts: { key: string; value: Draft }
+}
+
+const ALL = ['cards', 'starts', 'drafts'] as const
+
+/** The playground's projects, in a database of their own. `owner`: as for the database of lessons. */
+export function openProjectDatabase(owner: string, now: () => number): ProjectStorage {
+  let opening: Promise<IDBPDatabase<Tables>> | null = null
+  const forget = () => {
+    opening = null
+  }
+  const open = () =>
+    (opening ??= openDB<Tables>(`faultline-projects${owner === '' ? '' : `:${owner}`}`, 1, {
+      upgrade(db) {
+        db.createObjectStore('cards', { keyPath: 'id' })
+        db.createObjectStore('starts')
+        db.createObjectStore('drafts', { keyPath: 'lessonId' })
+      },
+      blocking(_current, _blocked, event) {
+        ;(event.target as IDBDatabase).close()
+        forget()
+      },
+      terminated: forget,
+    }).catch((error: unknown) => {
+      forget()
+      throw error
+    }))
+
+  return {
+    list: async () => (await open()).getAll('cards'),
+
+    async read(id) {
+      const transaction = (await open()).transaction(['cards', 'starts'])
+      const [card, files] = await Promise.all([
+        transaction.objectStore('cards').get(id),
+        transaction.objectStore('starts').get(id),
+      ])
+      return card === undefined || files === undefined ? null : { ...card, files }
+    },
+
+    async put({ files, ...card }) {
+      const transaction = (await open()).transaction(ALL, 'readwrite')
+      await Promise.all([
+        transaction.objectStore('cards').put(card),
+        transaction.objectStore('starts').put(files, card.id),
+        transaction.objectStore('drafts').delete(draftIdOf(card.id)),
+        transaction.done,
+      ])
+    },
+
+    async rename(id, name) {
+      const transaction = (await open()).transaction('cards', 'readwrite')
+      const card = await transaction.store.get(id)
+      await Promise.all([card && transaction.store.put({ ...card, name }), transaction.done])
+    },
+
+    async remove(id) {
+      const transaction = (await open()).transaction(ALL, 'readwrite')
+      await Promise.all([
+        transaction.objectStore('cards').delete(id),
+        transaction.objectStore('starts').delete(id),
+        transaction.objectStore('drafts').delete(draftIdOf(id)),
+        transaction.done,
+      ])
+    },
+
+    drafts: {
+      load: async (draftId) => (await (await open()).get('drafts', draftId)) ?? null,
+      // A project's first files never change, so its draft needs no copy of them.
+      async save({ start: _start, ...draft }, follows) {
+        const transaction = (await open()).transaction(['cards', 'drafts'], 'readwrite')
+        const [cards, drafts] = [transaction.objectStore('cards'), transaction.objectStore('drafts')]
+        const [card, stored] = await Promise.all([cards.get(projectIdOf(draft.lessonId)), drafts.get(draft.lessonId)])
+        if (card === undefined) throw new DOMException('The project was deleted.', 'NotFoundError')
+        if ((stored?.version ?? 0) !== follows) return 'conflict'
+        // Opening another tab of the editor is saved too, but is no change of the project.
+        const changed = isSameWork(stored?.edits ?? {}, draft.edits) ? card.changed : now()
+        await Promise.all([drafts.put(draft), cards.put({ ...card, changed }), transaction.done])
+        return 'saved'
+      },
+      remove: async (draftId) => (await open()).delete('drafts', draftId),
+    },
+  }
+}
+
+/** A deleted file counts as an empty one here, which is close enough for a date. */
+function isSameWork(one: Draft['edits'], other: Draft['edits']): boolean {
+  const asFiles = (edits: Draft['edits']): Files =>
+    Object.fromEntries(Object.entries(edits).map(([path, file]) => [path, file ?? '']))
+  return Object.keys(editsOf(asFiles(one), asFiles(other))).length === 0
+}

@@ -1,0 +1,75 @@
+import { createStore } from 'zustand/vanilla'
+import { contextFolder } from '../affected-services.ts'
+import { checksIn, servicesIn, textsOf, type Lesson } from '../contract.ts'
+import { groundOfLink, lessonOf } from '../folder/lesson.ts'
+import type { LessonStores } from '../lesson-stores.ts'
+import { openOwnRun } from '../own-run.ts'
+import { autosaveWorkspace, loadDraft } from '../persist/autosave.ts'
+import type { StorePorts } from '../ports.ts'
+import type { SettingsStore } from '../settings.ts'
+import { shareOf } from '../share-link.ts'
+import { lazyTerminal } from '../terminal/lazy-terminal.ts'
+import { createWorkspace } from '../workspace.ts'
+import { draftIdOf } from './ids.ts'
+import { tidyName } from './projects.ts'
+import type { ProjectCard, Projects } from './types.ts'
+
+const NOT_HERE =
+  'This browser has no such project. A project is stored only in the browser that created it: to open it in another one, press Share in the project and use that link.'
+
+interface Playground {
+  projects: Projects
+  settings: SettingsStore
+  ports: StorePorts
+}
+
+/** Opens a project of the playground. It is saved like the work on a lesson whose files are the project's first ones. */
+export async function openProject(id: string, playground: Playground): Promise<LessonStores> {
+  const { projects, settings } = playground
+  const storage = await playground.ports.projects()
+  const project = await storage.read(id)
+  if (project === null) throw new Error(NOT_HERE)
+  const { files: start, ...about } = project
+  const ports = { ...playground.ports, drafts: storage.drafts }
+  const { lab } = await ports.readLab(servicesIn(start))
+  const lesson: Lesson = {
+    ...lessonOf(project.name, start, lab?.services.map(contextFolder)),
+    id: draftIdOf(project.id),
+    part: { id: 'playground', title: 'Playground', order: 0 },
+  }
+  const { draft, stored, problem } = await loadDraft(lesson.id, ports)
+  const workspace = createWorkspace(lesson, draft)
+  if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
+  const from = { stored, restored: draft !== stored, tab: ports.newId() }
+  const autosave = autosaveWorkspace(lesson, workspace, from, ports)
+  const files = () => servicesIn(workspace.getState().files)
+  const checks = () => checksIn(workspace.getState().files)
+  const own = openOwnRun(workspace, { lesson, files, checks, onVerdict: () => {} }, settings, ports)
+  const card = createStore<ProjectCard>()(() => about)
+
+  return {
+    lesson,
+    workspace,
+    autosave,
+    run: own.run.store,
+    checks: own.checks.store,
+    ui: own.ui,
+    shared: null,
+    folder: null,
+    playground: {
+      card,
+      async rename(name) {
+        await projects.rename(project.id, name)
+        card.setState({ name: tidyName(name) })
+      },
+    },
+    ...(own.experiments ? { experiments: own.experiments } : {}),
+    terminal: lazyTerminal(own.run.store, workspace, settings, ports),
+    project: () => ports.projectOf({ ...lesson, title: card.getState().name, checks: textsOf(checks()) }, files()),
+    share: () => shareOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports),
+    async dispose() {
+      own.dispose()
+      await autosave.dispose()
+    },
+  }
+}

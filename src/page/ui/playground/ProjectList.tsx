@@ -1,0 +1,90 @@
+import { Copy, Trash2 } from 'lucide-react'
+import { useCallback, useEffect, useState } from 'react'
+import { Link } from 'wouter'
+import { messageOf } from '../../../lib/error-message.ts'
+import { useAppStores, type Project, type ProjectCard, type Projects } from '../../stores/index.ts'
+import { Button, IconButton } from '../design/index.ts'
+import styles from './ProjectList.module.css'
+
+const changedText = (ms: number): string =>
+  new Date(ms).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
+
+/** The learner's projects. A deletion can be undone as long as the list is shown. */
+export function ProjectList() {
+  const { projects } = useAppStores()
+  const [cards, setCards] = useState<ProjectCard[] | null>(null)
+  const [deleted, setDeleted] = useState<Project[]>([])
+  const [problem, setProblem] = useState('')
+  const change = useCallback(
+    async (work?: (all: Projects) => Promise<void>) => {
+      try {
+        const all = await projects()
+        await work?.(all)
+        setCards(await all.list())
+        setProblem('')
+      } catch (error) {
+        setProblem(messageOf(error))
+      }
+    },
+    [projects],
+  )
+  useEffect(() => {
+    // Another tab may have changed the projects.
+    const refresh = () => void change()
+    refresh()
+    window.addEventListener('focus', refresh)
+    return () => window.removeEventListener('focus', refresh)
+  }, [change])
+
+  const duplicate = (id: string) =>
+    change(async (all) => {
+      const project = await all.read(id)
+      if (project !== null) await all.create(project)
+    })
+  const remove = (id: string) =>
+    change(async (all) => {
+      const project = await all.read(id)
+      await all.remove(id)
+      if (project !== null) setDeleted((others) => [project, ...others])
+    })
+  const restore = (project: Project) =>
+    change(async (all) => {
+      await all.restore(project)
+      setDeleted((others) => others.filter((other) => other !== project))
+    })
+
+  return (
+    <section aria-labelledby="projects">
+      <h2 id="projects">Your projects</h2>
+      {problem !== '' && <p role="alert">{problem}</p>}
+      {cards?.length === 0 && (
+        <p className={styles.soft}>None yet. Your projects are saved in this browser as you type, and listed here.</p>
+      )}
+      <ul className={styles.list}>
+        {cards?.map(({ id, name, changed }) => (
+          <li key={id} className={styles.row}>
+            <Link href={`/playground/${id}`} className={styles.link}>
+              <b>{name}</b> <span className={styles.soft}>Changed {changedText(changed)}</span>
+            </Link>
+            <IconButton label={`Duplicate ${name}`} onPress={() => void duplicate(id)}>
+              <Copy />
+            </IconButton>
+            <IconButton label={`Delete ${name}`} onPress={() => void remove(id)}>
+              <Trash2 />
+            </IconButton>
+          </li>
+        ))}
+      </ul>
+      <div role="status">
+        {deleted.map((project, i) => (
+          <p key={project.id} className={styles.deleted}>
+            <span>Deleted {project.name}.</span>
+            <Button size="sm" autoFocus={i === 0} onPress={() => void restore(project)}>
+              Undo
+            </Button>
+          </p>
+        ))}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,33 @@
+import type { MouseEvent } from 'react'
+import { useStore } from 'zustand/react'
+import { useLessonStores, type OpenProject } from '../../stores/index.ts'
+import { Sections } from '../lesson/LessonText.tsx'
+import { OpeningHeading } from '../lesson/OpeningHeading.tsx'
+import { PANE } from '../lesson/panes.ts'
+import { followProseLink } from '../lesson/prose-links.ts'
+import { useReadme } from '../lesson/use-readme.ts'
+import prose from '../lesson/Prose.module.css'
+
+/** The pane beside a project's code: ways to extend the project and to break it, and its README. */
+export default function ProjectPane({ project }: { project: OpenProject }) {
+  const stores = useLessonStores()
+  const name = useStore(project.card, (card) => card.name)
+  const sections = useReadme()
+  const onClick = (event: MouseEvent<HTMLElement>) => {
+    const link = event.target instanceof Element ? event.target.closest('a') : null
+    if (link !== null && followProseLink(link, stores)) event.preventDefault()
+  }
+  return (
+    <article
+      className={prose.prose}
+      onClick={onClick}
+      tabIndex={-1}
+      aria-label={`About ${name}`}
+      {...{ [PANE]: 'prose' }}
+    >
+      <OpeningHeading title={name} />
+
+      {sections.length > 0 && <Sections sections={sections} untitled="README" />}
+    </article>
+  )
+}

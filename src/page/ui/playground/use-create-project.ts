@@ -1,0 +1,20 @@
+import { useLocation } from 'wouter'
+import { messageOf } from '../../../lib/error-message.ts'
+import { useAppStores, type NewProject } from '../../stores/index.ts'
+import { toast } from '../design/index.ts'
+
+/**
+ * Returns a function that stores a new project and opens it, or says in a toast why it could not. `replace`: the project
+ * takes the present page's place in the browser's history, so that Back does not create it again.
+ */
+export function useCreateProject(): (make: () => Promise<NewProject>, how?: { replace: boolean }) => Promise<void> {
+  const { projects } = useAppStores()
+  const [, navigate] = useLocation()
+  return async (make, how) => {
+    try {
+      navigate(`/playground/${await (await projects()).create(await make())}`, how)
+    } catch (error) {
+      toast(`The project could not be created. ${messageOf(error)}`, 'failed')
+    }
+  }
+}
