@@ -7,7 +7,7 @@ import { serve } from '../../src/cli/site/serve.ts'
 import { HELLO } from '../../src/page/app/lms/hosted/protocol.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { isCompleteInMoodle, launchValues, moodleGrade, type Track } from '../page/app/lms/moodle.ts'
-import { SLOW } from './page.ts'
+import { codeArea, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.describe.configure({ timeout: 180_000, mode: 'serial' })
@@ -101,7 +101,7 @@ test('[K10] [K11] [K12] a lesson that is passed in one browser counts for its sh
 }) => {
   const { page, course } = await enter(context)
   await expect(barOf(course)).toContainText('0 out of 100 for the course')
-  await course.getByTestId('editor').locator('.view-lines').click()
+  await codeArea(course).click()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.type('# written at home\n')
 
@@ -126,7 +126,7 @@ test('[K10] [K11] [K12] a lesson that is passed in one browser counts for its sh
 
   // Commits still succeed without a network, as they do in Moodle.
   await fresh.setOffline(true)
-  await other.course.getByTestId('editor').locator('.view-lines').click()
+  await codeArea(other.course).click()
   await other.page.keyboard.type('# written on a train')
   await expect(barOf(other.course)).toContainText('did not get your latest work. It cannot be reached.', SLOW)
   await fresh.setOffline(false)
@@ -152,7 +152,7 @@ test('[K15] through a package that opens the hosted site, the score and the work
   })
   const { page, course } = await enter(context)
   await expect(barOf(course)).toContainText('only your learning platform keeps your work')
-  await course.getByTestId('editor').locator('.view-lines').click()
+  await codeArea(course).click()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.type('# written at home\n')
   await course.getByRole('button', { name: 'Check', exact: true }).click()

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, test, type Locator, type Page } from './test.ts'
-import { openFile, openLesson, openPanel, replaceFile, servicesReady, SLOW, typeAtStart } from './page.ts'
+import { codeArea, openFile, openLesson, openPanel, replaceFile, servicesReady, SLOW, typeAtStart } from './page.ts'
 
 /** Runs checks in the page, with the real pytest in the real sandbox. */
 test.describe.configure({ timeout: 240_000 })
@@ -17,7 +17,7 @@ test('the starter fails with a reason and a hint, the solution passes, also whil
   await expect(page.getByText(/of 5 checks pass/).first()).toBeVisible(SLOW)
   await expect(page.getByText('failed').first()).toBeVisible()
   await expect(page.getByRole('tabpanel').getByText('Hint').first()).toBeVisible()
-  await page.getByTestId('editor').locator('.view-lines').click()
+  await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.insertText('\napp.get("/orders")(lambda: {"orders": ORDERS})')
   await check(page).click()

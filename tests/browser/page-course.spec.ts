@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test, type Page } from './test.ts'
-import { code, editorReady, openLesson, SLOW } from './page.ts'
+import { code, codeArea, editorReady, openLesson, SLOW } from './page.ts'
 
 /** Moves from lesson to lesson. */
 test.describe.configure({ timeout: 240_000 })
@@ -110,7 +110,7 @@ test('[K4] a finished part gives a record with the work, and progress goes to an
     .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: await allButTheFirst() })
   await expect(page.getByText(/^Loaded the results of/)).toBeVisible()
   await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
-  await code(page).click()
+  await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.insertText('\napp.get("/orders")(lambda: {"orders": ORDERS})')
   await page.keyboard.press('ControlOrMeta+Enter')
@@ -143,7 +143,7 @@ test('[K4] a finished part gives a record with the work, and progress goes to an
   await other.getByText(/^Results of \d+ lessons/).click()
   await other.getByRole('link', { name: 'Your first endpoint' }).click()
   await editorReady(other)
-  await code(other).click()
+  await codeArea(other).click()
   await other.keyboard.press('ControlOrMeta+End')
   await expect(code(other)).toContainText('app.get("/orders")(lambda')
   await other.close()

@@ -1,5 +1,5 @@
 import { expect, test } from './test.ts'
-import { code, openFile, openLesson, typeAtStart } from './page.ts'
+import { code, codeArea, openFile, openLesson, typeAtStart } from './page.ts'
 
 test('broken YAML is listed with file, line and way out, marked in the editor, and Run waits for it', async ({
   page,
@@ -34,7 +34,7 @@ test('an edited file is marked, can be reset after a question, and Undo brings t
   // The dialog returns the focus when it closes, and would take it away from an earlier click. The notice with Undo
   // stays.
   await expect(page.getByRole('alertdialog', { name: /^Reset/ })).toHaveCount(0)
-  await code(page).click()
+  await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+z')
   await page.keyboard.press('ControlOrMeta+Home')
   await expect(code(page)).toContainText('# mine')

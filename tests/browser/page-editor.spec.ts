@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, test, type Locator } from './test.ts'
-import { code, openLesson, replaceFile } from './page.ts'
+import { code, codeArea, openLesson, replaceFile } from './page.ts'
 
 /** Returns a widget's background colour: its own, or that of the box that it fills. */
 const ground = (widget: Locator): Promise<string> =>
@@ -20,7 +20,7 @@ for (const [colorScheme, surface] of [
   test(`[U4] what the editor opens over the code can be read: ${colorScheme}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await openLesson(page)
-    await code(page).click({ button: 'right' })
+    await codeArea(page).click({ button: 'right' })
     const menu = page.locator('.monaco-menu')
     await expect(menu.getByText('Copy')).toBeVisible()
     expect(await ground(menu)).toBe(surface)

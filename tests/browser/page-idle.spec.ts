@@ -1,4 +1,4 @@
-import { code, editorReady, openFile, openLesson, servicesReady, SLOW, typeAtStart } from './page.ts'
+import { codeArea, editorReady, openFile, openLesson, servicesReady, SLOW, typeAtStart } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 const clock = (page: Page) => page.getByRole('region', { name: 'Virtual time' }).locator('time')
@@ -73,6 +73,6 @@ test('[Y5] [U24] an unattended drill animates nothing, and loads only what it us
   })
   expect(await dots.jsonValue()).toEqual({ animated: 0 })
   expect(asked.filter((url) => /\/editor\/|database\.bin/.test(url))).toEqual([])
-  await code(page).hover()
+  await codeArea(page).hover()
   await expect(page.locator('[data-python="ready"]')).toBeVisible(SLOW)
 })

@@ -1,9 +1,9 @@
 import { expect, test } from './test.ts'
-import { code, LESSON, openLesson, typeAtStart } from './page.ts'
+import { codeArea, LESSON, openLesson, typeAtStart } from './page.ts'
 
 test('? lists every key, and typing a question mark into the code does not', async ({ page }) => {
   await openLesson(page)
-  await page.getByTestId('editor').locator('.view-lines').click()
+  await codeArea(page).click()
   await page.keyboard.type('?')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await page.getByRole('banner').click({ position: { x: 400, y: 10 } })
@@ -98,7 +98,7 @@ test('[U3] Tab indents what is being written, and leaves the editor after Escape
 
 test('[U3] the keys of the page work after the editor has searched', async ({ page }) => {
   await openLesson(page)
-  await code(page).click()
+  await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+f')
   await expect(page.locator('.find-widget.visible')).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')

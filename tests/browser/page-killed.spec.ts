@@ -5,7 +5,7 @@ import { chromium } from '@playwright/test'
 import { mulberry32 } from '../views/reducers/generate.ts'
 import { expect, test, type Page } from './test.ts'
 import { killTabs } from './kill-tabs.ts'
-import { code, openLesson } from './page.ts'
+import { code, codeArea, openLesson } from './page.ts'
 
 /** The number of tabs to kill, and the seed of the moments at which they are killed: KILLS=100 SEED=7. */
 const KILLS = Number(process.env['KILLS'] ?? 4)
@@ -60,7 +60,7 @@ test(`[U6] a tab killed at ${KILLS} random moments opens again with all but the 
     let page = await context.newPage()
     await openLesson(page)
     for (let kill = 1; kill <= KILLS; kill++) {
-      await code(page).click()
+      await codeArea(page).click()
       for (const key of ['ControlOrMeta+Home', 'Enter', 'ArrowUp', '#']) await page.keyboard.press(key)
       const crashed = page.waitForEvent('crash')
       const ended = new Promise<number>((resolve) => {

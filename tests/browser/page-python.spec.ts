@@ -1,5 +1,5 @@
 import { expect, test, type Page } from './test.ts'
-import { code, editorReady, LESSON, openLesson, PHONE, replaceFile, servicesReady, SLOW } from './page.ts'
+import { code, codeArea, editorReady, LESSON, openLesson, PHONE, replaceFile, servicesReady, SLOW } from './page.ts'
 
 const MAIN = `from typing import Annotated
 
@@ -96,7 +96,7 @@ test('[Y1] a lesson can be left while a completion is asked for', async ({ page 
   const broken: string[] = []
   page.on('pageerror', ({ message }) => broken.push(message))
   await openLesson(page)
-  await code(page).click()
+  await codeArea(page).click()
   await knowsPython(page)
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('\nx = app.')

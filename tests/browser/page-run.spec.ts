@@ -1,5 +1,5 @@
 import { expect, test, type Page } from './test.ts'
-import { code, openFile, openLesson, servicesReady, SLOW, typeAtStart } from './page.ts'
+import { code, codeArea, openFile, openLesson, servicesReady, SLOW, typeAtStart } from './page.ts'
 
 test.describe.configure({ timeout: 150_000 })
 
@@ -61,7 +61,7 @@ test('a syntax error is marked in the editor, and the mark goes with the mistake
 test('an edit while the lab runs restarts that service by itself, and the next answer shows it', async ({ page }) => {
   await openLesson(page)
   await run(page)
-  await page.getByTestId('editor').locator('.view-lines').click()
+  await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+f')
   await page.keyboard.type('teapot')
   await page.keyboard.press('Escape')

@@ -7,7 +7,7 @@ import { ROOT } from '../../src/cli/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 import { violations } from './axe.ts'
 import { killTabs } from './kill-tabs.ts'
-import { code, editorReady, LAPTOP, openFile, PHONE, replaceFile, typeAtStart } from './page.ts'
+import { code, codeArea, editorReady, LAPTOP, openFile, PHONE, replaceFile, typeAtStart } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 const DRILL = '08-capstone/01-incident-drill'
@@ -157,7 +157,7 @@ test(`[Z4] an exam whose tab is killed ${KILLS} times loses no edit and no deplo
   await nextMail(page, plan.tasks[0]!)
   await solve(page, plan)
   for (let kill = 1; kill <= KILLS; kill++) {
-    await code(page).click()
+    await codeArea(page).click()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.type(`#kill${kill}\n`)
     await expect(code(page)).toContainText(`#kill${kill}`)

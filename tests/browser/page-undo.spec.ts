@@ -1,5 +1,5 @@
 import { expect, test, type Page } from './test.ts'
-import { code, LESSON, openLesson, PHONE, servicesReady, SLOW, typeAtStart } from './page.ts'
+import { code, codeArea, LESSON, openLesson, PHONE, servicesReady, SLOW, typeAtStart } from './page.ts'
 
 /** Returns the editor's lines from top to bottom. Their order in the document is arbitrary. */
 const linesOf = async (page: Page): Promise<string[]> => (await code(page).innerText()).split('\n').sort()
@@ -34,7 +34,7 @@ test('[U1] no key deletes a file; a deletion is undone by its notice and by the 
     await expect(file).toBeVisible()
     await expect.poll(() => linesOf(page)).toEqual(mine)
   }
-  await code(page).click()
+  await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+z')
   await page.keyboard.press('ControlOrMeta+Home')
   await expect(code(page)).not.toContainText('newer')

@@ -38,12 +38,18 @@ export async function servicesReady(page: Page, ...services: string[]): Promise<
 
 /** Moves the cursor to the very start of the file, and types. */
 export async function typeAtStart(page: Page, text: string): Promise<void> {
-  await page.getByTestId('editor').locator('.view-lines').click()
+  await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.type(text)
 }
 
 export const code = (page: Page) => page.getByTestId('editor').locator('.view-lines')
+
+/**
+ * The part of the editor that is in view, for clicking. `code` is as tall as the file, so Playwright may scroll to its
+ * middle before a click, and Monaco follows that a frame later, when the keys may already have been pressed.
+ */
+export const codeArea = (page: Pick<Page, 'getByTestId'>) => page.getByTestId('editor').locator('.editor-scrollable')
 
 /** Opens a panel by its tab, or by the menu with the tabs that do not fit. */
 export async function openPanel(page: Page, title: string): Promise<void> {
@@ -69,7 +75,7 @@ export async function openFile(page: Page, path: string): Promise<void> {
 /** Replaces the open file by pasting, because the editor would indent typed lines. */
 export async function replaceFile(page: Page, text: string): Promise<void> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-  await code(page).click()
+  await codeArea(page).click()
   await page.keyboard.press('ControlOrMeta+a')
   await page.evaluate((content) => navigator.clipboard.writeText(content), text)
   await page.keyboard.press('ControlOrMeta+v')
