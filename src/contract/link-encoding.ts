@@ -28,12 +28,19 @@ export class LinkError extends Error {
 
 /** Returns the path of a link: /run/1. and then the data of runLinkSchema as JSON, deflated, in base64url. */
 export function writeLink(link: RunLink): string {
-  const packed = deflateSync(strToU8(JSON.stringify(link)), { level: 9 })
+  const data = strToU8(JSON.stringify(link))
+  // Files that compress well could fit into a link that no page would then open.
+  if (data.length > LARGEST)
+    throw new LinkError(
+      `These files do not fit into a link: together they are larger than ${LARGEST / 1024 / 1024} MB.`,
+      'Download the project and send it as a file.',
+    )
+  const packed = deflateSync(data, { level: 9 })
   const path = `${LINK_PATH}${VERSION}.${toBase64Url(packed)}`
   if (path.length <= MAX_LINK_LENGTH) return path
   throw new LinkError(
-    `This run does not fit into a link: it would have ${path.length.toLocaleString('en')} characters, ${MAX_LINK_LENGTH.toLocaleString('en')} at most get through everywhere.`,
-    'Start the lab anew, do only what leads to the moment, and share that; or download the project and hand it on as a file.',
+    `This ${link.project === undefined || link.moment !== undefined ? 'run' : 'project'} does not fit into a link: it would have ${path.length.toLocaleString('en')} characters, and the limit is ${MAX_LINK_LENGTH.toLocaleString('en')}.`,
+    'Run the lab again, do only what leads to the moment, and share that. Or download the project and send it as a file.',
   )
 }
 

@@ -25,18 +25,33 @@ const momentSchema = z.object({
 })
 export type LinkMoment = z.infer<typeof momentSchema>
 
+const lessonIdSchema = z.string().check(z.maxLength(200), z.regex(/^[\w-]+(\/[\w-]+)*$/, 'must be the id of a lesson'))
+
+const editsSchema = fileEditsSchema.check((context) => {
+  for (const path of Object.keys(context.value)) {
+    if (!isInside(path))
+      context.issues.push({ code: 'custom', input: path, path: [path], message: 'must be a path inside the project' })
+  }
+})
+
+export const LONGEST_PROJECT_NAME = 80
+
+const projectSchema = z.object({
+  /** A name that was taken has a number after it. */
+  name: z.string().check(z.maxLength(LONGEST_PROJECT_NAME + 10)),
+  /** The lesson that the project was copied from. */
+  lesson: z.optional(lessonIdSchema),
+  /** How the project differs from the files that its services had last: by its checks, and by later edits. */
+  edits: editsSchema,
+})
+
 export const runLinkSchema = z.object({
   /** The lesson's id, such as 04-resilience/01-timeouts. */
-  lesson: z.string().check(z.maxLength(200), z.regex(/^[\w-]+(\/[\w-]+)*$/, 'must be the id of a lesson')),
+  lesson: lessonIdSchema,
   /** Digest of the lesson's own files, to which `edits` apply. */
   start: z.string().check(z.maxLength(64)),
   /** The learner's changes to these files when the run began: new content by path, null for a deleted file. */
-  edits: fileEditsSchema.check((context) => {
-    for (const path of Object.keys(context.value)) {
-      if (!isInside(path))
-        context.issues.push({ code: 'custom', input: path, path: [path], message: 'must be a path inside the project' })
-    }
-  }),
+  edits: editsSchema,
   seed: z.int(),
   /** If absent: the default epoch of every run. */
   epoch: z.optional(z.number()),
@@ -50,5 +65,7 @@ export const runLinkSchema = z.object({
   until: z.number().check(z.minimum(0), z.maximum(DEFAULT_LIMITS.virtualTime)),
   /** If absent: the end of the run. */
   moment: z.optional(momentSchema),
+  /** Only in a link from the playground. Without a moment, such a link holds no run. */
+  project: z.optional(projectSchema),
 })
 export type RunLink = z.infer<typeof runLinkSchema>

@@ -346,6 +346,11 @@ export const SUITES: Suite[] = [
     files: ['tests/browser/panel-*.spec.ts', 'tests/browser/page-idle.spec.ts', 'tests/browser/page-terminal.spec.ts'],
     dependsOn: [...LAB, ...PAGE, 'lessons', 'src/course/lesson'],
   },
+  {
+    name: 'browser-playground',
+    files: ['tests/browser/playground.spec.ts'],
+    dependsOn: [...LAB, ...PAGE, 'lessons/04-resilience'],
+  },
   // The last row includes all pages that no other row names.
   {
     name: 'browser-pages',

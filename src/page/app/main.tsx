@@ -4,7 +4,8 @@ import { compose } from './composition-root.ts'
 import { workOffline } from './offline/register.ts'
 import { account } from './web-container-account.ts'
 
-workOffline()
+// The reader of a blog post has not asked for a copy of the course.
+if (!location.hash.startsWith('#/embed/')) workOffline()
 if (import.meta.env.DEV) await (await import('../mocks/in-page.ts')).mockFromAddress()
 
 /** Present only in a course that was built for a learning platform. Other pages do not load the code for it. */

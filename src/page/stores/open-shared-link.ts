@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import { createChecks } from './checks.ts'
-import { DEFAULT_EPOCH, textOf, type Lesson, type RunLink } from './contract.ts'
+import { DEFAULT_EPOCH, servicesIn, textOf, type Lesson, type RunLink } from './contract.ts'
 import { applyEdits, editsOf, type ProjectFiles } from './files.ts'
 import { lessonOfLink } from './folder/lesson.ts'
 import { followRuns } from './follow-runs.ts'
@@ -10,33 +10,45 @@ import { replaceDraft } from './persist/replace-draft.ts'
 import { loadDraft, NO_AUTOSAVE } from './persist/autosave.ts'
 import type { Draft } from './persist/types.ts'
 import { filesAfter } from './past-run.ts'
+import { originOf, type LoadLesson } from './playground/origin.ts'
+import { hasRun, projectLink } from './playground/project-link.ts'
 import type { StorePorts } from './ports.ts'
 import { watchReplay } from './replay.ts'
 import { createRun } from './run.ts'
 import type { SettingsStore } from './settings.ts'
-import { shareOf } from './share-link.ts'
+import { runLinkOf } from './share-link.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import { createUi } from './ui.ts'
 import { createWorkspace } from './workspace.ts'
 
-/**
- * Opens a lesson from a link: shows its files and replays its run up to the shared moment. `onReplaced` receives the
- * learner's own work if they replace it with these files.
- */
+interface Opening {
+  /** Receives the learner's own work if they replace it with the shared files. */
+  onReplaced?(own: Draft): void
+  /** The lab does not start until the reader starts it. */
+  waits?: boolean
+}
+
+/** Opens a lesson from a link: shows its files and replays its run up to the shared moment. */
 export async function openShared(
   lesson: Lesson,
   link: RunLink,
   settings: SettingsStore,
   ports: StorePorts,
-  onReplaced: (own: Draft) => void = () => {},
+  { onReplaced, waits = false }: Opening = {},
 ): Promise<LessonStores> {
   const links = await ports.links()
   const began = applyEdits(lesson.start, link.edits)
-  const workspace = createWorkspace(lesson, draftOf(lesson, filesAtMoment(began, link)))
+  const workspace = createWorkspace(lesson, draftOf(lesson, filesShown(began, link)))
   workspace.setState({ hold: 'viewing' })
-  const files = () => workspace.getState().files
+  const all = () => workspace.getState().files
+  // A project's checks are among its files, but its services do not get them.
+  const files = link.project === undefined ? all : () => servicesIn(all())
   const replay = { files: began, epoch: link.epoch ?? DEFAULT_EPOCH, commands: link.commands, until: link.until }
-  const run = createRun({ lessonId: lesson.id, seed: link.seed, pace: settings.getState().pace, files, replay }, ports)
+  const { pace } = settings.getState()
+  const run = createRun(
+    { lessonId: lesson.id, seed: link.seed, pace, files, ...(hasRun(link) ? { replay } : {}) },
+    ports,
+  )
   // Somebody else's code passes these checks, so they do not count as the learner's progress.
   const checks = createChecks({ lesson, files, checks: () => lesson.checks, onVerdict: () => {} }, ports)
   const ui = createUi()
@@ -44,13 +56,15 @@ export async function openShared(
     link,
     otherLesson: links.digestOf(lesson.start) !== link.start,
     otherLibraries: links.sandbox !== link.sandbox,
-    arrival: { kind: 'playing' },
+    arrival: { kind: hasRun(link) ? 'playing' : 'no-run' },
   }))
   const unsubscribe = [
     ...followRuns(run.store, checks.store, ui),
-    watchReplay(link, run.store, ui, links, (arrival) => store.setState({ arrival })),
+    ...(hasRun(link) ? [watchReplay(link, run.store, ui, links, (arrival) => store.setState({ arrival }))] : []),
   ]
-  void run.store.getState().start()
+  // This only reads the Compose file, for the map.
+  if (waits) run.filesChanged()
+  else void run.store.getState().start()
   return {
     lesson,
     workspace,
@@ -65,13 +79,16 @@ export async function openShared(
       async takeOver() {
         const { draft: own } = await loadDraft(lesson.id, ports)
         const problem = await replaceDraft(draftOf(lesson, files()), ports)
-        if (problem === '' && own !== null) onReplaced(own)
+        if (problem === '' && own !== null) onReplaced?.(own)
         return problem
       },
     },
     folder: null,
     project: () => ports.projectOf(lesson, { ...files() }),
-    share: () => shareOf(lesson, run.store.getState(), ui.getState(), ports),
+    async share() {
+      const again = await runLinkOf(lesson, run.store.getState(), ui.getState(), ports)
+      return links.writeLink(link.project ? projectLink({ ...link.project, files: all() }, again, links) : again)
+    },
     async dispose() {
       for (const stop of unsubscribe) stop()
       run.dispose()
@@ -80,16 +97,25 @@ export async function openShared(
   }
 }
 
-/** Does the same for the run of somebody's folder, which needs no lesson. */
+/** Does the same for somebody's folder or project, which needs no lesson. */
 export async function openSharedFolder(
   link: RunLink,
   settings: SettingsStore,
   ports: StorePorts,
+  loadLesson: LoadLesson,
+  how: Opening = {},
 ): Promise<LessonStores> {
-  const began = applyEdits({}, link.edits)
-  const readme = textOf(began, 'README.md') ?? ''
-  return openShared(lessonOfLink(link, readme === '' ? [] : await ports.renderReadme(readme)), link, settings, ports)
+  const files = filesShown(applyEdits({}, link.edits), link)
+  const readme = textOf(files, 'README.md') ?? ''
+  const [prose, origin] = await Promise.all([
+    readme === '' ? [] : ports.renderReadme(readme),
+    originOf(link.project?.lesson, loadLesson, ports),
+  ])
+  return openShared({ ...lessonOfLink(link, files, prose), ...origin.kept }, link, settings, origin.ports, how)
 }
+
+const filesShown = (began: ProjectFiles, link: RunLink): ProjectFiles =>
+  applyEdits(filesAtMoment(began, link), link.project?.edits ?? {})
 
 /** Returns the files as the services knew them at the shared moment. Edits during the run are among its commands. */
 export function filesAtMoment(began: ProjectFiles, { commands, moment, until }: RunLink): ProjectFiles {

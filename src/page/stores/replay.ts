@@ -6,6 +6,8 @@ import type { UiStore } from './ui.ts'
 /** How a replayed run compares with the shared one. */
 export type Arrival =
   | { kind: 'playing' }
+  /** The link holds a project without a run. */
+  | { kind: 'no-run' }
   /** The log is the shared one, byte for byte, up to the event that was shared. */
   | { kind: 'same' }
   /**

@@ -24,13 +24,23 @@ export async function shareOf(
   ui: Looked,
   ports: Pick<StorePorts, 'links'>,
 ): Promise<string> {
+  const link = await runLinkOf(lesson, run, ui, ports)
+  return (await ports.links()).writeLink(link)
+}
+
+export async function runLinkOf(
+  lesson: Lesson,
+  run: Recorded,
+  ui: Looked,
+  ports: Pick<StorePorts, 'links'>,
+): Promise<RunLink> {
   const { events, clock, began } = run
   const at = momentOf(events, ui)
   if (began === null || at === null || ui.source.kind !== 'run') throw new Error('There is no run to link to yet.')
   // Read the commands first, because the log keeps growing.
   const commands = commandsOf(events)
   const links = await ports.links()
-  const link: RunLink = {
+  return {
     lesson: lesson.id,
     start: links.digestOf(lesson.start),
     edits: editsOf(lesson.start, began.files),
@@ -41,7 +51,6 @@ export async function shareOf(
     until: Math.max(clock.now, events.at(-1)?.t ?? 0),
     moment: await asMoment(at, events, links),
   }
-  return links.writeLink(link)
 }
 
 /** Returns the event in view: the selected one, or the last meaningful one before the cursor. Null if there is none. */

@@ -71,8 +71,8 @@ export interface AppStores {
   renderReadme(text: string): Promise<ProseSection[]>
   /** The lab that the host runs from its own folder; null where the page has no host. */
   openHosted: (() => Promise<LessonStores>) | null
-  /** Opens the run of somebody's folder from a link. */
-  openSharedFolder(link: RunLink): Promise<LessonStores>
+  /** Opens somebody's folder or project from a link. `waits`: its lab does not start until the reader starts it. */
+  openSharedFolder(link: RunLink, how?: { waits: boolean }): Promise<LessonStores>
   /** Reads the part of a link after /run/. Rejects with an error that has a `help`. */
   readLink(text: string): Promise<RunLink>
 }
@@ -144,7 +144,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
         link === undefined
           ? openLesson(lesson, settings, progress, ports).then((stores) => withReplaced(stores, replaced))
           : shared().then(({ openShared }) =>
-              openShared(lesson, link, settings, ports, (own) => replaced.set(lesson.id, own)),
+              openShared(lesson, link, settings, ports, { onReplaced: (own) => replaced.set(lesson.id, own) }),
             ),
       ),
     async seatAt(lesson, isDaily) {
@@ -166,13 +166,16 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
       whenClosed(async () =>
         (await import('./playground/open.ts')).openProject(id, {
           projects: await projects(),
+          loadLesson: course.loadLesson,
           settings,
           ports: { ...ports, ...ports.ofProjects },
         }),
       ),
     openHosted: hosted === null ? null : () => whenClosed(hosted),
-    openSharedFolder: (link) =>
-      whenClosed(async () => (await shared()).openSharedFolder(link, settings, { ...ports, ...ports.ofProjects })),
+    openSharedFolder: (link, how) =>
+      whenClosed(async () =>
+        (await shared()).openSharedFolder(link, settings, { ...ports, ...ports.ofProjects }, course.loadLesson, how),
+      ),
     openFolder: (folder) =>
       whenClosed(async () =>
         (await import('./folder/open.ts')).openFolder(folder, settings, { ...ports, ...ports.ofProjects }),

@@ -67,6 +67,13 @@ function Pages() {
           </Suspense>
         )}
       </Route>
+      <Route path="/embed/*">
+        {(params) => (
+          <Suspense>
+            <LinkLoader key={params['*']} text={params['*']} isEmbedded />
+          </Suspense>
+        )}
+      </Route>
       <Route path="/host">
         <Suspense>
           <HostLoader />

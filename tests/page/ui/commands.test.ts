@@ -12,6 +12,7 @@ const page: PageActions = {
   openKeys: nothing,
   openSolution: nothing,
   openReport: nothing,
+  openCopy: nothing,
   openPlaces: nothing,
   confirmReset: nothing,
   nameFile: nothing,

@@ -1,5 +1,5 @@
 import { checksIn, labFileIn, textsOf, type Lesson, type ProseSection, type RunLink } from '../contract.ts'
-import { applyEdits, type ProjectFiles } from '../files.ts'
+import type { ProjectFiles } from '../files.ts'
 import { FOLDER_LINK } from '../reserved-lesson-ids.ts'
 
 /** Wraps a folder as a lesson without text. All its files are the learner's own from the start. */
@@ -28,13 +28,13 @@ export function lessonOf(name: string, files: ProjectFiles, contexts: readonly s
 /** A link to a folder's run contains all files of the services, so it needs no lesson's files below them. */
 export const groundOfLink = (lesson: Lesson): Lesson => ({ ...lesson, id: FOLDER_LINK, start: {} })
 
-/** Wraps the shared run of somebody's folder as a lesson for viewing. */
-export function lessonOfLink(link: RunLink, prose: ProseSection[]): Lesson {
-  const lesson = lessonOf('Shared run', applyEdits({}, link.edits))
+/** Wraps somebody's shared folder or project as a lesson for viewing. */
+export function lessonOfLink({ project }: RunLink, files: ProjectFiles, prose: ProseSection[]): Lesson {
+  const lesson = lessonOf(project?.name ?? 'Shared run', files)
   return groundOfLink({
     ...lesson,
-    part: { ...lesson.part, title: 'Somebody’s folder' },
-    summary: 'Services of a folder, and what was done to them, played again from a link.',
+    part: { ...lesson.part, title: project === undefined ? 'Somebody’s folder' : 'Shared project' },
+    summary: 'Send it requests, inject faults and read its code. To edit it, fork it.',
     prose,
   })
 }

@@ -1,16 +1,18 @@
 import { createStore } from 'zustand/vanilla'
 import { contextFolder } from '../affected-services.ts'
-import { checksIn, servicesIn, textsOf, type Lesson } from '../contract.ts'
+import { checksIn, labFileIn, servicesIn, textsOf, type Lesson, type RunLink } from '../contract.ts'
 import { groundOfLink, lessonOf } from '../folder/lesson.ts'
 import type { LessonStores } from '../lesson-stores.ts'
 import { openOwnRun } from '../own-run.ts'
 import { autosaveWorkspace, loadDraft } from '../persist/autosave.ts'
 import type { StorePorts } from '../ports.ts'
 import type { SettingsStore } from '../settings.ts'
-import { shareOf } from '../share-link.ts'
+import { runLinkOf } from '../share-link.ts'
 import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createWorkspace } from '../workspace.ts'
 import { draftIdOf } from './ids.ts'
+import { originOf, type LoadLesson } from './origin.ts'
+import { projectLink } from './project-link.ts'
 import { tidyName } from './projects.ts'
 import type { ProjectCard, Projects } from './types.ts'
 
@@ -19,21 +21,24 @@ const NOT_HERE =
 
 interface Playground {
   projects: Projects
+  loadLesson: LoadLesson
   settings: SettingsStore
   ports: StorePorts
 }
 
-/** Opens a project of the playground. It is saved like the work on a lesson whose files are the project's first ones. */
+/** Opens a project of the playground and starts its lab. It is saved like the work on a lesson whose files are the project's first ones. */
 export async function openProject(id: string, playground: Playground): Promise<LessonStores> {
   const { projects, settings } = playground
   const storage = await playground.ports.projects()
   const project = await storage.read(id)
   if (project === null) throw new Error(NOT_HERE)
   const { files: start, ...about } = project
-  const ports = { ...playground.ports, drafts: storage.drafts }
+  const origin = await originOf(project.lesson, playground.loadLesson, playground.ports)
+  const ports = { ...origin.ports, drafts: storage.drafts }
   const { lab } = await ports.readLab(servicesIn(start))
   const lesson: Lesson = {
     ...lessonOf(project.name, start, lab?.services.map(contextFolder)),
+    ...origin.kept,
     id: draftIdOf(project.id),
     part: { id: 'playground', title: 'Playground', order: 0 },
   }
@@ -46,6 +51,11 @@ export async function openProject(id: string, playground: Playground): Promise<L
   const checks = () => checksIn(workspace.getState().files)
   const own = openOwnRun(workspace, { lesson, files, checks, onVerdict: () => {} }, settings, ports)
   const card = createStore<ProjectCard>()(() => about)
+  const share = async (run: RunLink | { seed: number }) => {
+    const links = await ports.links()
+    return links.writeLink(projectLink({ ...card.getState(), files: workspace.getState().files }, run, links))
+  }
+  if (labFileIn(workspace.getState().files) !== undefined) void own.run.store.getState().start()
 
   return {
     lesson,
@@ -58,6 +68,7 @@ export async function openProject(id: string, playground: Playground): Promise<L
     folder: null,
     playground: {
       card,
+      shareFiles: () => share({ seed: own.run.store.getState().seed }),
       async rename(name) {
         await projects.rename(project.id, name)
         card.setState({ name: tidyName(name) })
@@ -66,7 +77,7 @@ export async function openProject(id: string, playground: Playground): Promise<L
     ...(own.experiments ? { experiments: own.experiments } : {}),
     terminal: lazyTerminal(own.run.store, workspace, settings, ports),
     project: () => ports.projectOf({ ...lesson, title: card.getState().name, checks: textsOf(checks()) }, files()),
-    share: () => shareOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports),
+    share: async () => share(await runLinkOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports)),
     async dispose() {
       own.dispose()
       await autosave.dispose()

@@ -1,17 +1,16 @@
+import { LONGEST_PROJECT_NAME } from '../../../contract/link.ts'
 import { applyEdits } from '../files.ts'
 import { loadDraft, reasonOf } from '../persist/autosave.ts'
 import type { StorePorts } from '../ports.ts'
 import { draftIdOf } from './ids.ts'
 import type { Projects, ProjectStorage } from './types.ts'
 
-const LONGEST_NAME = 80
-
 /** Returns a name as it is stored: on one line, and not empty. */
 export const tidyName = (name: string): string =>
   name
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
     .trim()
-    .slice(0, LONGEST_NAME)
+    .slice(0, LONGEST_PROJECT_NAME)
     .toWellFormed() || 'Untitled'
 
 function freeName(name: string, taken: ReadonlySet<string>): string {

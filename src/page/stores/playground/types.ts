@@ -50,4 +50,6 @@ export interface Projects {
 export interface OpenProject {
   card: StoreApi<ProjectCard>
   rename(name: string): Promise<void>
+  /** Returns the path of a link to the project without its run. Rejects if the project does not fit. */
+  shareFiles(): Promise<string>
 }

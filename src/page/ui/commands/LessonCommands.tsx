@@ -71,6 +71,11 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       confirmReset: (what) => setOverlay(`reset-${what}`),
       nameFile: (how) => setOverlay(`name-${how}`),
       download: () => void import('../lesson/download.ts').then(({ downloadProject }) => downloadProject(stores)),
+      openCopy: () =>
+        void import('../playground/open-copy.ts').then(
+          ({ openCopy }) => openCopy(app, stores, navigate),
+          () => tell(NOT_LOADED),
+        ),
       share: () => void import('../share/copy-link.ts').then(({ copyLink }) => copyLink(stores, setLink)),
       goTo: navigate,
       nextPane: focusNextPane,
@@ -79,7 +84,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
         if (!sayUnderCode(words, stores.workspace.getState().files)) tell(words)
       },
     }),
-    [navigate, stores],
+    [app, navigate, stores],
   )
 
   const commands = useCallback((): Command[] => commandsOf(app, stores, actions), [app, stores, actions])

@@ -29,6 +29,8 @@ export interface PageActions {
   confirmReset(what: 'file' | 'all'): void
   nameFile(how: 'new' | 'rename'): void
   download(): void
+  /** Copies the files into a new project of the playground, and opens it. */
+  openCopy(): void
   /** Copies a link to the moment in view. */
   share(): void
   goTo(path: string): void

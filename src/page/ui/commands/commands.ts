@@ -348,6 +348,13 @@ function places(app: AppStores, { lesson, folder }: LessonStores, page: PageActi
       keys: 'Alt+O',
       run: () => page.goTo(folder === null ? '/folder' : '/folder/choose'),
     },
+    {
+      id: 'copy-to-playground',
+      title: 'Open a copy in the playground',
+      group: 'Go to',
+      paletteOnly: true,
+      run: page.openCopy,
+    },
     ...destinations(app, page.goTo, lesson.id),
   ]
 }

@@ -37,6 +37,7 @@ export function destinations({ cards }: Pick<AppStores, 'cards'>, goTo: PageActi
   })
   return [
     ...(cards.some(({ daily }) => daily) ? [to('today', 'Incident of the day', '/today')] : []),
+    to('playground', 'Playground', '/playground'),
     to('progress', 'Your progress', '/progress'),
     to('glossary', 'Glossary', '/glossary'),
     ...groupByPart(cards).map(({ id, order, title }) => to(`part:${id}`, `Part ${order}: ${title}`, `/part/${id}`)),

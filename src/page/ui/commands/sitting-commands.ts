@@ -5,6 +5,8 @@ import type { Command, PageActions } from './command.ts'
 const OF_LESSONS = /^(check|go-on|solution|panel-checks)$/
 /** In a sitting, the rules decide how the lab runs. */
 const OF_FREE_LABS = /^(run|stop|places|pause|step|speed-.*|report|panel-experiment)$/
+/** These would give the candidate a copy of the platform to try things on. */
+const COPIES = /^(share|copy-to-playground)$/
 
 /** Fits the commands to a drill or an exam. Those of other lessons stay as they are. */
 export function inSitting(commands: Command[], { lesson, sitting, run }: LessonStores, page: PageActions): Command[] {
@@ -37,7 +39,6 @@ export function inSitting(commands: Command[], { lesson, sitting, run }: LessonS
       run: () => void run.getState().start(),
     },
     { id: 'pause', title: 'Pause', group: 'Time', keys: 'F8', enabled: phase === 'running', run: pause },
-    // A link would be a copy of the platform to try things on.
-    ...own.filter(({ id }) => id !== 'apply' && !OF_FREE_LABS.test(id) && (id !== 'share' || phase === 'over')),
+    ...own.filter(({ id }) => id !== 'apply' && !OF_FREE_LABS.test(id) && (!COPIES.test(id) || phase === 'over')),
   ]
 }

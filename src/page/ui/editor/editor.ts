@@ -1,5 +1,5 @@
 import { textOf as textAt } from '../../../contract/files.ts'
-import { canEdit, HOSTED, type ComposeWords, type LessonStores, type Marker } from '../../stores/index.ts'
+import { canEdit, FOLDER_LINK, HOSTED, type ComposeWords, type LessonStores, type Marker } from '../../stores/index.ts'
 import { editorActions } from './actions.ts'
 import { completeCompose } from './complete-compose.ts'
 import { languageOf } from './languages.ts'
@@ -36,12 +36,18 @@ export interface EditorHandle {
   dispose(): void
 }
 
-const READING = 'Another tab edits this lesson. Choose “Edit here” above to take over.'
+const READING = 'Another tab is editing these files. Choose “Edit here” above to take over.'
 const VIEWING = 'These are the files of a shared run. Choose “Copy these files to my project” above to work on them.'
 
+const SHARED_PROJECT = 'These files are somebody else’s. To edit them, fork the project.'
 const LIBRARY_FILE = 'This file belongs to a library. Choose “Back” above to edit your own.'
 const HOSTED_FILES =
   'These are the files of the host’s folder. Edit them there: the host starts their service again, and they change here.'
+
+function whyOnlyViewed(lessonId: string): string {
+  if (lessonId === HOSTED) return HOSTED_FILES
+  return lessonId === FOLDER_LINK ? SHARED_PROJECT : VIEWING
+}
 
 /** Python files have this scheme, so that two lessons never share a model. */
 const uriOf = (path: string) => monaco.Uri.from({ scheme: 'lab', path: `/${path}` })
@@ -156,13 +162,7 @@ export function mountEditor(
     editor.updateOptions({
       readOnly: library.isShown() || !canEdit(hold),
       readOnlyMessage: {
-        value: library.isShown()
-          ? LIBRARY_FILE
-          : hold !== 'viewing'
-            ? READING
-            : lesson.id === HOSTED
-              ? HOSTED_FILES
-              : VIEWING,
+        value: library.isShown() ? LIBRARY_FILE : hold === 'viewing' ? whyOnlyViewed(lesson.id) : READING,
       },
     })
   }

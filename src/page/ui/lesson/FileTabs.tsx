@@ -3,6 +3,7 @@ import {
   ChevronDown,
   Download,
   FilePlus,
+  FlaskConical,
   FolderOpen,
   ListRestart,
   Pencil,
@@ -89,7 +90,7 @@ function scrollSideways({ currentTarget, deltaX, deltaY }: React.WheelEvent<HTML
 
 function FilesMenu() {
   const command = useCommand()
-  const { folder } = useLessonStores()
+  const { folder, sitting } = useLessonStores()
   const open = useWorkspace((workspace) => workspace.open)
   const hasSolution = useHasSolution()
   const active = useWorkspace((workspace) => workspace.active)
@@ -164,6 +165,16 @@ function FilesMenu() {
             onSelect: () => command('folder'),
           },
         ]),
+    ...(sitting === undefined
+      ? [
+          {
+            id: 'copy',
+            title: 'Open a copy in the playground',
+            icon: <FlaskConical />,
+            onSelect: () => command('copy-to-playground'),
+          },
+        ]
+      : []),
     {
       id: 'download',
       title: 'Download the project',

@@ -1,5 +1,5 @@
-import { Command as CommandIcon, Keyboard } from 'lucide-react'
-import { Suspense } from 'react'
+import { Command as CommandIcon, FlaskConical, Keyboard } from 'lucide-react'
+import { lazy, Suspense } from 'react'
 import {
   checksUnderWay,
   summariseChecks,
@@ -23,25 +23,33 @@ import { Outline } from './Outline.tsx'
 import { RunControls } from './RunControls.tsx'
 import styles from './LessonHeader.module.css'
 
+const ProjectHeader = lazy(() => import('../playground/ProjectHeader.tsx'))
+
 export function LessonHeader() {
   const lesson = useLesson()
-  const { sitting } = useLessonStores()
+  const { sitting, playground, shared } = useLessonStores()
   const day = sitting?.getState().record.day
   const isPhone = useIsPhone()
   const command = useCommand()
   return (
     <header className={styles.header}>
       <Brand compact={isPhone} />
-      <LessonTitle
-        lesson={
-          day === undefined
-            ? lesson
-            : { id: '', title: day, part: { id: '', title: 'The incident of the day', order: 0 } }
-        }
-      >
-        {sitting === undefined && <Outline />}
-      </LessonTitle>
-      <ChecksPassed />
+      {playground !== undefined ? (
+        <Suspense fallback={<div className={styles.crumbs} />}>
+          <ProjectHeader project={playground} />
+        </Suspense>
+      ) : (
+        <LessonTitle
+          lesson={
+            day === undefined
+              ? lesson
+              : { id: '', title: day, part: { id: '', title: 'The incident of the day', order: 0 } }
+          }
+        >
+          {sitting === undefined && <Outline />}
+        </LessonTitle>
+      )}
+      {playground === undefined && <ChecksPassed />}
       {!isPhone && (
         <>
           <LayoutSwitch />
@@ -61,6 +69,11 @@ export function LessonHeader() {
       )}
       <div className={styles.tools}>
         {!isPhone && sitting === undefined && <LessonSteps />}
+        {!isPhone && sitting === undefined && playground === undefined && shared === null && (
+          <IconButton label="Open a copy in the playground" onPress={() => command('copy-to-playground')}>
+            <FlaskConical />
+          </IconButton>
+        )}
         <ThemeButton keys="Alt+T" />
         {!isPhone && (
           <IconButton label="Keyboard shortcuts" keys="?" onPress={() => command('keys')}>

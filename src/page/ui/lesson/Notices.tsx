@@ -59,7 +59,8 @@ export function Notices() {
 }
 
 function OtherTab() {
-  const { autosave, folder } = useLessonStores()
+  const { autosave, folder, playground } = useLessonStores()
+  const subject = playground === undefined ? 'lesson' : 'project'
   const hold = useWorkspace((workspace) => workspace.hold)
   // A shared run already has its banner at the top of the page.
   if (hold === 'editing' || hold === 'viewing' || folder !== null) return null
@@ -67,7 +68,7 @@ function OtherTab() {
     return (
       <Notice
         meaning="degraded"
-        title="This lesson is open in another tab."
+        title={`This ${subject} is open in another tab.`}
         actions={
           <Button size="sm" onPress={() => void autosave.takeOver()}>
             Edit here
@@ -81,7 +82,7 @@ function OtherTab() {
   return (
     <Notice
       meaning="degraded"
-      title="Another tab has saved other edits to this lesson."
+      title={`Another tab has saved other edits to this ${subject}.`}
       actions={
         <>
           <Button size="sm" onPress={() => void autosave.yieldToOther()}>

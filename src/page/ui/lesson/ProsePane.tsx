@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { useLessonStores } from '../../stores/index.ts'
+import { FOLDER_LINK, useLessonStores } from '../../stores/index.ts'
 import { SittingPane } from '../sitting/lazy-sitting.ts'
 import { CheckBar } from './CheckBar.tsx'
 import { LessonEnd } from './LessonEnd.tsx'
@@ -36,7 +36,7 @@ function TextPane() {
         ) : folder === null ? (
           <>
             <Prose />
-            <ReportLink />
+            {lesson.id !== FOLDER_LINK && <ReportLink />}
             <LessonEnd />
           </>
         ) : (

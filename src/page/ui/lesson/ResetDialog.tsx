@@ -1,13 +1,19 @@
-import { useLessonStores, useWorkspace } from '../../stores/index.ts'
+import { useLessonStores, useWorkspace, type LessonStores } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, tell } from '../design/index.ts'
 import { offerUndo } from '../commands/undo.ts'
 import { countEdited } from './count-edited.ts'
 
+function beginningOf({ folder, playground }: LessonStores): string {
+  if (playground !== undefined) return 'when you created the project'
+  return folder === null ? 'at the start of the lesson' : 'when this page opened the folder'
+}
+
 /** Asks before discarding edits, and offers to restore them afterwards. */
 export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; onClose(): void }) {
-  const { workspace, folder } = useLessonStores()
-  const given = folder === null ? 'the lesson gave' : 'the folder had'
+  const stores = useLessonStores()
+  const { workspace } = stores
+  const when = beginningOf(stores)
   const active = useWorkspace((state) => state.active)
   const edited = useWorkspace(countEdited)
   const isNew = useWorkspace((state) => state.start[state.active] === undefined)
@@ -16,7 +22,11 @@ export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; on
     if (what === 'file') resetFile(active)
     else resetAll()
     const done =
-      what === 'all' ? `All files are as ${given} them.` : isNew ? `Deleted ${active}.` : `${active} is as ${given} it.`
+      what === 'all'
+        ? `All files are as they were ${when}.`
+        : isNew
+          ? `Deleted ${active}.`
+          : `${active} is as it was ${when}.`
     offerUndo(workspace, done, tell)
     onClose()
   }
@@ -37,10 +47,10 @@ export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; on
       }
     >
       {what === 'all'
-        ? `${edited} ${edited === 1 ? 'file goes' : 'files go'} back to ${folder === null ? 'what the lesson gave you' : 'how they were when this page opened the folder'}, and files that you added are deleted.`
+        ? `${edited} ${edited === 1 ? 'file goes back to how it was' : 'files go back to how they were'} ${when}, and files that you added are deleted.`
         : isNew
           ? 'You added this file, so there is nothing to go back to.'
-          : `It goes back to ${folder === null ? 'what the lesson gave you' : 'how it was when this page opened the folder'}.`}{' '}
+          : `It goes back to how it was ${when}.`}{' '}
       You can undo this while the page is open.
     </Dialog>
   )

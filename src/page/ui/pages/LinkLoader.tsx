@@ -14,8 +14,10 @@ type Reading =
   | { state: 'failed'; reason: string; help: string }
   | { state: 'read'; link: RunLink }
 
-/** Reads a link to a run, and opens its lesson. */
-export function LinkLoader({ text }: { text: string }) {
+const importEmbedPage = () => import('../share/EmbedPage.tsx')
+
+/** Reads a link to a run, and opens its lesson or its project. `isEmbedded`: in a frame of somebody's page. */
+export function LinkLoader({ text, isEmbedded = false }: { text: string; isEmbedded?: boolean }) {
   const { readLink } = useAppStores()
   const [reading, setReading] = useState<Reading>({ state: 'reading' })
 
@@ -37,7 +39,7 @@ export function LinkLoader({ text }: { text: string }) {
   if (reading.state === 'reading') return <LessonSkeleton title="Shared run" />
   if (reading.state === 'read')
     return reading.link.lesson === FOLDER_LINK ? (
-      <FolderRun link={reading.link} />
+      <FolderRun link={reading.link} isEmbedded={isEmbedded} />
     ) : (
       <LessonLoader id={reading.link.lesson} link={reading.link} />
     )
@@ -49,13 +51,14 @@ export function LinkLoader({ text }: { text: string }) {
   )
 }
 
-function FolderRun({ link }: { link: RunLink }) {
+function FolderRun({ link, isEmbedded }: { link: RunLink; isEmbedded: boolean }) {
   const { openSharedFolder } = useAppStores()
-  const open = useCallback(() => openSharedFolder(link), [link, openSharedFolder])
+  const open = useCallback(() => openSharedFolder(link, { waits: isEmbedded }), [link, isEmbedded, openSharedFolder])
   return (
     <Opened
       title="Shared run"
       open={open}
+      {...(isEmbedded ? { page: importEmbedPage } : {})}
       failed={(error, again) => (
         <Message
           title="This run cannot be opened"

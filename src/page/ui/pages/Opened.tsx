@@ -14,13 +14,15 @@ interface Opening {
   title: string
   /** Must be the same function on every render. */
   open(): Promise<LessonStores>
+  /** Loads the page that shows the lab. Must be the same function on every render. */
+  page?(): Promise<{ default: ComponentType }>
   /** Shown while it loads. */
   early?: ReactNode
   failed(error: Error, again: () => void): ReactNode
 }
 
 /** Opens the stores of a lab, shows its page, and closes them when the learner leaves. */
-export function Opened({ title, open, early = <LessonSkeleton title={title} />, failed }: Opening) {
+export function Opened({ title, open, page = importPage, early = <LessonSkeleton title={title} />, failed }: Opening) {
   const [loading, setLoading] = useState<Loading>({ state: 'loading' })
   const [attempt, setAttempt] = useState(0)
 
@@ -29,10 +31,7 @@ export function Opened({ title, open, early = <LessonSkeleton title={title} />, 
     let opened: LessonStores | null = null
     const load = async () => {
       try {
-        const [stores, { default: Page }] = await Promise.all([
-          open().then((stores) => (opened = stores)),
-          importPage(),
-        ])
+        const [stores, { default: Page }] = await Promise.all([open().then((stores) => (opened = stores)), page()])
         if (left) await stores.dispose()
         // Renders in slices, so that the reader can still scroll and click in the early text.
         else startTransition(() => setLoading({ state: 'open', stores, Page }))
@@ -45,7 +44,7 @@ export function Opened({ title, open, early = <LessonSkeleton title={title} />, 
       left = true
       void opened?.dispose()
     }
-  }, [open, attempt])
+  }, [open, page, attempt])
 
   if (loading.state === 'failed')
     return failed(loading.error, () => {

@@ -1,3 +1,4 @@
+import { GitFork } from 'lucide-react'
 import { lazy, Suspense, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
@@ -45,18 +46,22 @@ function Banner({ shared }: { shared: Shared }) {
     <section className={classes(styles.banner, meaning === 'degraded' && styles.degraded)} aria-label="Shared run">
       {meaning !== null && <Mark meaning={meaning} size={10} />}
       <div className={styles.words} role="status">
-        <strong>You are looking at a shared run.</strong> {arrivalText(state, clockText)}{' '}
+        <strong>You are looking at a shared {state.link.project === undefined ? 'run' : 'project'}.</strong>{' '}
+        {arrivalText(state, clockText)}{' '}
         <span className={styles.soft}>
-          {isOfFolder
-            ? 'Nothing is stored: it lasts until you close this page.'
-            : 'Your own work on this lesson is unchanged.'}
+          {isOfFolder ? 'Fork it to keep a copy that you can edit.' : 'Your own work on this lesson is unchanged.'}
         </span>
       </div>
       <div className={styles.actions}>
         {isOfFolder ? (
-          <Button size="sm" onPress={() => command('download')}>
-            Download the project
-          </Button>
+          <>
+            <Button size="sm" variant="primary" icon={<GitFork />} onPress={() => command('copy-to-playground')}>
+              Fork
+            </Button>
+            <Button size="sm" variant="quiet" onPress={() => command('download')}>
+              Download the project
+            </Button>
+          </>
         ) : (
           <>
             <Button size="sm" onPress={() => void ask()}>
@@ -79,5 +84,5 @@ function Banner({ shared }: { shared: Shared }) {
 
 function meaningOf({ kind }: Arrival): Meaning | null {
   if (kind === 'same') return 'healthy'
-  return kind === 'playing' || kind === 'end' ? null : 'degraded'
+  return kind === 'playing' || kind === 'end' || kind === 'no-run' ? null : 'degraded'
 }

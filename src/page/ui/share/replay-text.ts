@@ -19,6 +19,8 @@ export function arrivalText(
       return moment === undefined
         ? `It is being replayed up to ${clock(link.until)}.`
         : `It is being replayed up to ${place}.`
+    case 'no-run':
+      return 'It runs in your browser.'
     case 'same':
       return `This is an exact replay, at ${place}.`
     case 'similar':

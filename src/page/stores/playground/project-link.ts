@@ -1,0 +1,34 @@
+import { servicesIn, type Files, type RunLink } from '../contract.ts'
+import { applyEdits, editsOf } from '../files.ts'
+import { filesAfter } from '../past-run.ts'
+import type { RunLinks } from '../ports.ts'
+import { FOLDER_LINK } from '../reserved-lesson-ids.ts'
+import type { NewProject } from './types.ts'
+
+/**
+ * [PG3] Returns a link to a project. It is a link to a folder's run that also has the project's name, its checks and
+ * any edits that the run has not seen. Without `run`, its lab starts afresh with `seed`.
+ */
+export function projectLink(
+  { name, lesson, files }: NewProject,
+  run: RunLink | { seed: number },
+  links: Pick<RunLinks, 'digestOf' | 'sandbox'>,
+): RunLink {
+  const link: RunLink =
+    'commands' in run
+      ? run
+      : {
+          lesson: FOLDER_LINK,
+          start: links.digestOf({}),
+          edits: servicesIn(files),
+          seed: run.seed,
+          sandbox: links.sandbox,
+          commands: [],
+          until: 0,
+        }
+  const known: Files = filesAfter(applyEdits({}, link.edits), link.commands)
+  return { ...link, project: { name, ...(lesson === undefined ? {} : { lesson }), edits: editsOf(known, files) } }
+}
+
+/** Whether a link holds a run to replay, and not only a project. */
+export const hasRun = ({ project, moment }: RunLink): boolean => project === undefined || moment !== undefined

@@ -1,0 +1,56 @@
+import { Download, PencilLine, Share2 } from 'lucide-react'
+import { lazy, Suspense, useState } from 'react'
+import { Link } from 'wouter'
+import { useStore } from 'zustand/react'
+import type { OpenProject } from '../../stores/index.ts'
+import { useCommand } from '../commands/LessonCommands.tsx'
+import { Button, IconButton } from '../design/index.ts'
+import { useIsPhone } from '../use-media-query.ts'
+import { useTitle } from '../use-title.ts'
+import header from '../lesson/LessonHeader.module.css'
+import styles from './ProjectHeader.module.css'
+
+const RenameDialog = lazy(() => import('./RenameDialog.tsx'))
+const ShareDialog = lazy(() => import('../share/ShareDialog.tsx'))
+
+/** The project's name in the header, and what can be done with the project as a whole. */
+export default function ProjectHeader({ project }: { project: OpenProject }) {
+  const name = useStore(project.card, (card) => card.name)
+  const command = useCommand()
+  const isPhone = useIsPhone()
+  const [dialog, setDialog] = useState<'rename' | 'share' | null>(null)
+  const close = () => setDialog(null)
+  useTitle(name)
+  return (
+    <>
+      <div className={header.crumbs}>
+        <Link href="/playground" className={header.part}>
+          Playground
+        </Link>
+        <span className={header.slash} aria-hidden="true">
+          /
+        </span>
+        <h1 className={header.title} title={name}>
+          {name}
+        </h1>
+        <IconButton label="Rename the project" onPress={() => setDialog('rename')}>
+          <PencilLine />
+        </IconButton>
+      </div>
+      <div className={styles.actions}>
+        {!isPhone && (
+          <Button size="sm" variant="quiet" icon={<Download />} onPress={() => command('download')}>
+            <span className={styles.word}>Download</span>
+          </Button>
+        )}
+        <Button size="sm" icon={<Share2 />} onPress={() => setDialog('share')}>
+          <span className={styles.word}>Share</span>
+        </Button>
+      </div>
+      <Suspense>
+        {dialog === 'rename' && <RenameDialog project={project} onClose={close} />}
+        {dialog === 'share' && <ShareDialog project={project} onClose={close} />}
+      </Suspense>
+    </>
+  )
+}

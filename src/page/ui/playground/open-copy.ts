@@ -1,0 +1,13 @@
+import { messageOf } from '../../../lib/error-message.ts'
+import type { AppStores, LessonStores } from '../../stores/index.ts'
+import { copyOf } from '../../stores/playground/copy.ts'
+import { toast } from '../design/index.ts'
+
+/** Copies the files in view into a new project of the playground, and opens it. */
+export async function openCopy(app: AppStores, stores: LessonStores, goTo: (path: string) => void): Promise<void> {
+  try {
+    goTo(`/playground/${await (await app.projects()).create(copyOf(stores))}`)
+  } catch (error) {
+    toast(`The copy could not be saved. ${messageOf(error)}`, 'failed')
+  }
+}

@@ -1,0 +1,100 @@
+import { ExternalLink, Play } from 'lucide-react'
+import { useLocation } from 'wouter'
+import { useStore } from 'zustand/react'
+import { clockText } from '../../../views/reducers/index.ts'
+import { useEffect } from 'react'
+import { pageTimers, useLesson, useLessonStores, useRun, useUi, type Shared } from '../../stores/index.ts'
+import { hasRun } from '../../stores/playground/project-link.ts'
+import { watchAttention } from '../attention.ts'
+import { LessonCommands } from '../commands/LessonCommands.tsx'
+import { Button, Toasts } from '../design/index.ts'
+import { EditorPane } from '../lesson/EditorPane.tsx'
+import { PanelDeck, ServiceMap, TimeBar } from '../lesson/lazy-panels.tsx'
+import { Notices } from '../lesson/Notices.tsx'
+import { RunControls } from '../lesson/RunControls.tsx'
+import { useTitle } from '../use-title.ts'
+import { addressOf } from './copy-link.ts'
+import { arrivalText } from './replay-text.ts'
+import choice from '../lesson/LayoutSwitch.module.css'
+import styles from './EmbedPage.module.css'
+
+/** [PG5] A shared lab in a frame of another page. The sandbox is downloaded only once the reader starts the lab. */
+export default function EmbedPage() {
+  const { run, ui, shared } = useLessonStores()
+  const { title } = useLesson()
+  const [path] = useLocation()
+  const showsCode = useUi((state) => state.sheet === 'code')
+  const hasStarted = useRun((state) => state.runId !== '')
+  useTitle(title)
+  useEffect(() => watchAttention(document, pageTimers, run.getState().setUnattended), [run])
+  return (
+    <LessonCommands>
+      <div className={styles.page}>
+        <header className={styles.header}>
+          <h1 title={title}>{title}</h1>
+          <div className={choice.choices} role="group" aria-label="View">
+            <button type="button" aria-pressed={!showsCode} onClick={() => ui.getState().showSheet('panels')}>
+              Lab
+            </button>
+            <button type="button" aria-pressed={showsCode} onClick={() => ui.getState().showSheet('code')}>
+              Code
+            </button>
+          </div>
+          {hasStarted && <RunControls />}
+          <a href={addressOf(path.replace('/embed/', '/run/'))} target="_blank" rel="noopener">
+            Open in Faultline <ExternalLink aria-hidden="true" />
+          </a>
+        </header>
+        <main className={styles.main}>
+          {showsCode ? (
+            <EditorPane />
+          ) : (
+            <>
+              <Notices />
+              <div className={hasStarted ? styles.map : styles.fill}>
+                <ServiceMap />
+              </div>
+              {hasStarted ? (
+                <div className={styles.fill}>
+                  <PanelDeck />
+                </div>
+              ) : (
+                <Start shared={shared!} />
+              )}
+            </>
+          )}
+        </main>
+        {hasStarted && (
+          <footer className={styles.footer}>
+            <Difference shared={shared!} />
+            <TimeBar />
+          </footer>
+        )}
+      </div>
+      <Toasts />
+    </LessonCommands>
+  )
+}
+
+function Start({ shared }: { shared: Shared }) {
+  const { run } = useLessonStores()
+  return (
+    <div className={styles.start}>
+      <Button variant="primary" icon={<Play />} onPress={() => void run.getState().start()}>
+        {hasRun(shared.store.getState().link) ? 'Replay this run' : 'Run this lab'}
+      </Button>
+      <p>These Python services run in your browser. The first start downloads Python and its libraries.</p>
+    </div>
+  )
+}
+
+/** The post may describe a run that this replay no longer matches. */
+function Difference({ shared }: { shared: Shared }) {
+  const state = useStore(shared.store)
+  const { kind } = state.arrival
+  return (
+    <p role="status" className={styles.difference}>
+      {(kind === 'differs' || kind === 'missing') && arrivalText(state, clockText)}
+    </p>
+  )
+}
