@@ -1,8 +1,8 @@
 import { ExternalLink, Play } from 'lucide-react'
+import { useEffect } from 'react'
 import { useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
 import { clockText } from '../../../views/reducers/index.ts'
-import { useEffect } from 'react'
 import { pageTimers, useLesson, useLessonStores, useRun, useUi, type Shared } from '../../stores/index.ts'
 import { hasRun } from '../../stores/playground/project-link.ts'
 import { watchAttention } from '../attention.ts'
@@ -24,6 +24,7 @@ export default function EmbedPage() {
   const { title } = useLesson()
   const [path] = useLocation()
   const showsCode = useUi((state) => state.sheet === 'code')
+  const hasMap = useUi((state) => state.enlarged !== 'panel')
   const hasStarted = useRun((state) => state.runId !== '')
   useTitle(title)
   useEffect(() => watchAttention(document, pageTimers, run.getState().setUnattended), [run])
@@ -51,7 +52,7 @@ export default function EmbedPage() {
           ) : (
             <>
               <Notices />
-              <div className={hasStarted ? styles.map : styles.fill}>
+              <div className={hasStarted ? styles.map : styles.fill} hidden={!hasMap}>
                 <ServiceMap />
               </div>
               {hasStarted ? (
