@@ -166,6 +166,7 @@ export const SUITES: Suite[] = [
     dependsOn: [...LAB, 'src/cli/packages', 'tools/vite'],
   },
   { name: 'packs', files: ['tests/cli/packs/*.test.ts'], dependsOn: [...LAB, 'src/cli/packages', 'src/cli/packs'] },
+  { name: 'playground-add', files: ['tests/lab/scaffold/running.test.ts'], dependsOn: [...LAB, 'src/checks/grade'] },
   {
     name: 'help-examples',
     files: ['tests/cli/examples.test.ts'],
@@ -290,6 +291,7 @@ export const SUITES: Suite[] = [
     files: ['tests/browser/page-folder.spec.ts'],
     dependsOn: [...LAB, ...PAGE, 'src/cli/open', 'src/page/folder'],
   },
+  { name: 'browser-playground-add', files: ['tests/browser/playground-add.spec.ts'], dependsOn: [...LAB, ...PAGE] },
   { name: 'browser-panels', files: ['tests/browser/panels-alone.spec.ts'], dependsOn: [...PAGE, 'src/contract'] },
   {
     name: 'browser-course-site',

@@ -1,11 +1,14 @@
 import createMarkdownIt, { type Token } from 'markdown-it'
 import type { ProseSection } from '../../contract/lesson.ts'
+import { PANELS, type PanelId } from '../../contract/panels.ts'
+import { percentDecode } from '../../lib/percent-decode.ts'
 import { intoSections } from './sections.ts'
 import { useScrollingTables } from './tables.ts'
 
 /**
  * Renders the README of a learner's folder as safe HTML, in sections like a lesson's text. Tags are shown as text.
- * Links leave the page or, for a file of the folder, open it in the editor. Images are replaced by their names.
+ * Links leave the page, open a file of the folder in the editor, show a panel or send a request into the lab ([PG7]).
+ * Images are replaced by their names.
  */
 export function renderReadme(text: string): ProseSection[] {
   const md = createMarkdownIt({ html: false, linkify: true, typographer: false })
@@ -30,7 +33,18 @@ function withoutTitle(tokens: Token[]): Token[] {
 
 function lead(link: Token): void {
   const href = String(link.attrGet('href') ?? '')
-  if (/^https?:/i.test(href)) {
+  const [, panel, view] = /^panel:(\w+)(?:#(dashboards))?$/.exec(href) ?? []
+  const request = /^request:([A-Z]+ http:\/\/\S.*)$/.exec(percentDecode(href))?.[1]
+  if (PANELS.includes(panel as PanelId)) {
+    link.attrSet('href', '#')
+    link.attrSet('data-panel', panel!)
+    if (view !== undefined) link.attrSet('data-view', view)
+  } else if (request !== undefined) {
+    link.attrSet('href', '#')
+    link.attrSet('data-send', request)
+    // The link's text is somebody else's: the reader can see what it really sends.
+    link.attrSet('title', request)
+  } else if (/^https?:/i.test(href)) {
     link.attrSet('target', '_blank')
     link.attrSet('rel', 'noreferrer')
   } else if (!href.startsWith('#')) {

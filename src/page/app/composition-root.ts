@@ -130,6 +130,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     checkpoints: async () => (await import('../stores/persist/checkpoint-database.ts')).openCheckpoints(owner),
     projects: async () =>
       (projects ??= (await import('../stores/persist/project-database.ts')).openProjectDatabase(owner, ports.now)),
+    scaffold: async () => (await import('../../lab/scaffold/index.ts')).scaffold,
     versions,
     tabs: openTabChannel(owner),
     platform: platform?.store,

@@ -1,4 +1,5 @@
 import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../contract/experiment.ts'
+import type { Scaffold } from '../../contract/scaffold.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
 import type {
   ClockState,
@@ -81,6 +82,8 @@ export interface StorePorts {
   checkpoints?(): Promise<CheckpointStorage>
   /** Where the playground keeps its projects. Loaded when first used. */
   projects(): Promise<ProjectStorage>
+  /** Writes the files of templates and of "Add". Loaded when first used. */
+  scaffold?(): Promise<Scaffold>
   /** What the site was built from. */
   versions?: SiteVersions | undefined
   timers: Timers

@@ -1,3 +1,4 @@
+import type { Scaffold } from '../../contract/scaffold.ts'
 import type {
   Folder,
   Glossary,
@@ -67,6 +68,8 @@ export interface AppStores {
   /** The playground's projects. Loaded when first used. */
   projects(): Promise<Projects>
   openProject(id: string): Promise<LessonStores>
+  /** Writes the files of templates and of "Add". Loaded when first used. */
+  scaffold(): Promise<Scaffold>
   /** Renders a README as safe HTML, in sections. */
   renderReadme(text: string): Promise<ProseSection[]>
   /** The lab that the host runs from its own folder; null where the page has no host. */
@@ -161,6 +164,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
       new (await import('./sitting/saved-sitting.ts')).KeptSitting(ports.sittings, id).finished(),
     loadIncidents: async () => (await import('./sitting/incident-history.ts')).readIncidents(ports.sittings),
     projects,
+    scaffold: ports.scaffold ?? (() => Promise.reject(new Error('This page has no templates.'))),
     renderReadme: ports.renderReadme,
     openProject: (id) =>
       whenClosed(async () =>

@@ -5,6 +5,7 @@ import { messageOf } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import { findNestedProjects, useLessonStores, useWorkspace, type OpenFolder } from '../../stores/index.ts'
 import { Button } from '../design/index.ts'
+import { AddSection } from '../playground/add/AddSection.tsx'
 import { Sections } from './LessonText.tsx'
 import { OpeningHeading } from './OpeningHeading.tsx'
 import { PANE } from './panes.ts'
@@ -16,6 +17,7 @@ import styles from './Prose.module.css'
 export function FolderProse({ folder }: { folder: OpenFolder }) {
   const stores = useLessonStores()
   const sections = useReadme()
+  const hasLab = useWorkspace((workspace) => labFileIn(workspace.files) !== undefined)
   const onClick = (event: MouseEvent<HTMLElement>) => {
     const link = event.target instanceof Element ? event.target.closest('a') : null
     if (link !== null && followProseLink(link, stores)) event.preventDefault()
@@ -30,6 +32,7 @@ export function FolderProse({ folder }: { folder: OpenFolder }) {
     >
       <OpeningHeading title={folder.name} />
       <Facts folder={folder} />
+      {hasLab && <AddSection />}
       {sections.length > 0 && <Sections sections={sections} untitled="README" />}
       {sections.length === 0 ? (
         <section aria-labelledby="ways-on">

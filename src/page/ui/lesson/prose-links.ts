@@ -11,10 +11,14 @@ import { sendWhenUp, whenRunning } from './ensure-lab.ts'
  * the link was one of them.
  */
 export function followProseLink(link: HTMLAnchorElement, stores: LessonStores): boolean {
-  const { panel, request, fault, file, line } = link.dataset
+  const { panel, view, request, send, fault, file, line } = link.dataset
   const href = link.getAttribute('href') ?? ''
-  if (panel !== undefined) showPanel(panel, stores)
-  else if (request !== undefined) {
+  if (view === 'dashboards') stores.ui.getState().showMetrics(view)
+  else if (panel !== undefined) showPanel(panel, stores)
+  else if (send !== undefined) {
+    toReach(stores)
+    sendWritten(link.textContent, send, stores)
+  } else if (request !== undefined) {
     toReach(stores)
     sendSaved(request, stores)
   } else if (fault !== undefined) {
@@ -59,6 +63,19 @@ function sendSaved(name: string, { lesson, run, ui }: LessonStores): void {
   if (saved === undefined) return toast(`This lesson has no saved request “${name}”.`, 'failed')
   ui.getState().showPanel('requests')
   sendWhenUp({ run, ui }, saved)
+}
+
+/** Sends a request that a README spells out as `METHOD URL JSON`, but only to one of the lab's own services. */
+function sendWritten(name: string, written: string, { run, ui }: LessonStores): void {
+  const [method = '', url = '', ...rest] = written.split(' ')
+  const host = URL.canParse(url) ? new URL(url).hostname : url
+  const { lab } = run.getState()
+  if (lab === null) return toast('The lab is not ready, so nothing was sent.')
+  if (!lab.services.some((service) => service.name.toLowerCase() === host))
+    return toast(`This project has no service “${host}”.`, 'failed')
+  const body = rest.join(' ')
+  ui.getState().showPanel('requests')
+  sendWhenUp({ run, ui }, { name, method, url, body, headers: body ? [['content-type', 'application/json']] : [] })
 }
 
 /** Injects a saved fault, or clears it if it is active. The link shows which of the two it will do. */

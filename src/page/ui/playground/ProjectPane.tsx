@@ -6,6 +6,7 @@ import { OpeningHeading } from '../lesson/OpeningHeading.tsx'
 import { PANE } from '../lesson/panes.ts'
 import { followProseLink } from '../lesson/prose-links.ts'
 import { useReadme } from '../lesson/use-readme.ts'
+import { AddSection } from './add/AddSection.tsx'
 import prose from '../lesson/Prose.module.css'
 
 /** The pane beside a project's code: ways to extend the project and to break it, and its README. */
@@ -26,6 +27,7 @@ export default function ProjectPane({ project }: { project: OpenProject }) {
       {...{ [PANE]: 'prose' }}
     >
       <OpeningHeading title={name} />
+      <AddSection />
 
       {sections.length > 0 && <Sections sections={sections} untitled="README" />}
     </article>

@@ -1,0 +1,155 @@
+import { copiesOf, HOME, workspacePath } from '../../contract/container.ts'
+import { textOf } from '../../contract/files.ts'
+import { serverOf, type LabService } from '../../contract/lab.ts'
+import { folderOf, joined, resolvePath } from '../paths.ts'
+import { freeName, type Draft } from './draft.ts'
+import { addBelowApp, addImport, codeOf } from './edit/python.ts'
+import { insertLines, nextLine } from './edit/text.ts'
+
+/** Where the Python code of a service is, and how it is imported. */
+export interface Program {
+  service: LabService
+  /** The file that the service's command starts; null if it was not found. */
+  entry: string | null
+  /** Where new modules go. */
+  folder: string
+  /** The package that `folder` is, such as `app`; '' if its modules are imported by their own names. */
+  pkg: string
+  /** The variable that the server is told to serve. */
+  served: string
+  /** Its address inside the lab. */
+  url: string
+  /** The text of all its Python files. */
+  sources: string
+  isFastApi: boolean
+}
+
+export const runsOwnCode = (service: LabService): boolean => serverOf(service) === undefined
+
+const USUAL_ENTRIES = ['main.py', 'app.py', 'api.py', 'app/main.py', 'wsgi.py']
+
+export function programOf(draft: Draft, name: string): Program {
+  const service = draft.service(name)
+  const words = service.steps?.at(-1)?.argv ?? service.command
+  const mounted = (service.volumes ?? []).filter((volume) => volume.name.startsWith('./') && !volume.file)
+  const copies = [...copiesOf(service), ...mounted.map((one) => ({ from: one.name.slice(2), to: one.target }))]
+  const paths = Object.keys(draft.files).filter((path) => path.endsWith('.py') && !path.startsWith('checks/'))
+  const cwd = service.steps?.at(-1)?.cwd ?? service.cwd ?? HOME
+  const roots = [optionIn(words, '--app-dir'), '.', ...(service.environment['PYTHONPATH']?.split(':') ?? []), 'src']
+  const find = (file: string): string | undefined =>
+    roots
+      .map((root) => (root === undefined ? null : workspacePath(copies, joined(joined(cwd, root), file), paths)))
+      .find((path) => path !== null)
+
+  const [, application, served = 'app'] =
+    words.map((w) => /^([A-Za-z_][\w.]*):([A-Za-z_]\w*)/.exec(w)).find(Boolean) ?? []
+  const modules = [application, optionIn(words, '--app'), optionIn(words, '-m')].filter((one) => one !== undefined)
+  const candidates = [
+    ...modules.flatMap((module) => {
+      const steps = module.split('.')
+      return [
+        { entry: find(`${steps.join('/')}.py`), pkg: steps.slice(0, -1).join('.') },
+        { entry: find(`${steps.join('/')}/__init__.py`), pkg: module },
+      ]
+    }),
+    ...[...words.filter((word) => word.endsWith('.py')), ...USUAL_ENTRIES].map((file) => {
+      const entry = find(file)
+      // Python puts a script's folder on the path; the commands of FastAPI and Flask import it as part of its package.
+      const isScript = /^python/.test(words[0] ?? '') && !words.includes('-m')
+      return { entry, pkg: entry === undefined || isScript ? '' : packageOf(draft, folderOf(entry), service.context) }
+    }),
+  ]
+  const { entry = null, pkg = '' } = candidates.find((one) => one.entry !== undefined) ?? {}
+  const folder = entry === null ? service.context : folderOf(entry)
+  const sources = paths
+    .filter((path) => folder === '' || path.startsWith(`${folder}/`))
+    .map((path) => draft.text(path))
+    .join('\n')
+  const port = optionIn(words, '--port') ?? service.ports[0] ?? 8000
+  const isFastApi = /^\s*(from|import)\s+fastapi\b/m.test(sources)
+  return { service, entry, folder, pkg, served, url: `http://${name}:${port}`, sources, isFastApi }
+}
+
+function optionIn(words: readonly string[], option: string): string | undefined {
+  const at = words.findIndex((word) => word === option || word.startsWith(`${option}=`))
+  return at < 0 ? undefined : words[at] === option ? words[at + 1] : words[at]!.slice(option.length + 1)
+}
+
+function packageOf(draft: Draft, folder: string, context: string): string {
+  if (folder === context || folder === '' || !draft.has(`${folder}/__init__.py`)) return ''
+  return [packageOf(draft, folderOf(folder), context), folder.split('/').at(-1)].filter(Boolean).join('.')
+}
+
+export const pathIn = ({ folder }: Program, name: string): string => resolvePath(folder, name)!
+
+export const importOf = ({ pkg }: Program, module: string): string =>
+  pkg === '' ? `import ${module}` : `from ${pkg} import ${module}`
+
+/** Writes a new module beside the entry file, under a name that the program does not use yet. Returns that name. */
+export function addModule(draft: Draft, program: Program, wanted: string, text: string): string {
+  const code = codeOf(program.sources)
+  const module = freeName(
+    wanted,
+    (name) =>
+      draft.has(pathIn(program, name)) ||
+      draft.has(pathIn(program, `${name}.py`)) ||
+      new RegExp(`(?<![\\w.])${name}\\b`).test(code),
+  )
+  draft.files[pathIn(program, `${module}.py`)] = text
+  copyIntoImage(draft, program, `${module}.py`)
+  return module
+}
+
+/** A Dockerfile that copies the entry file by name has to copy the new file, too. */
+function copyIntoImage(draft: Draft, { service, entry }: Program, file: string): void {
+  const dockerfile = service.installs?.[0]?.file ?? resolvePath(service.context, 'Dockerfile')!
+  const text = textOf(draft.files, dockerfile)
+  if (entry === null || text === undefined || !/dockerfile/i.test(dockerfile)) return
+  const name = entry.split('/').at(-1)!
+  const isEntry = (word: string): boolean => word.split('/').at(-1) === name
+  const renamed = (word: string): string => (isEntry(word) ? word.slice(0, -name.length) + file : word)
+  for (const { 1: line, index } of text.matchAll(/^[ \t]*(?:COPY|ADD)[ \t]+(.*[^\\\s])[ \t]*$/gim)) {
+    const words = line!.split(/\s+/)
+    const source = words.slice(0, -1).find(isEntry)
+    if (source === undefined) continue
+    const copy = ['COPY', ...words.filter((word) => word.startsWith('--')), renamed(source), renamed(words.at(-1)!)]
+    draft.files[dockerfile] = insertLines(text, nextLine(text, index), copy.join(' '))
+    return
+  }
+}
+
+/** Imports one of the program's modules in one of its files, unless the file does so already. */
+export function importInto(draft: Draft, program: Program, path: string, module: string): void {
+  const line = importOf(program, module)
+  const isOwn = (name: string): boolean =>
+    name === program.pkg.split('.')[0] || draft.has(pathIn(program, `${name}.py`))
+  if (!draft.text(path).split(/\r?\n/).includes(line)) draft.edit(path, (text) => addImport(text, line, isOwn))
+}
+
+/** Imports a module in the entry file, and adds one line that sets it up. If it cannot, it notes the lines instead. */
+export function setUpInEntry(
+  draft: Draft,
+  program: Program,
+  module: string,
+  lineFor: (app: string) => string,
+): boolean {
+  const { entry, served, service } = program
+  const changed = entry === null ? null : addBelowApp(draft.text(entry), served, lineFor)
+  if (entry === null || changed === null) {
+    draft.note(
+      `Add could not find where \`${service.name}\` creates its application. To use \`${module}.py\`, add these lines there:`,
+      `${importOf(program, module)}\n\n${lineFor(served)}`,
+    )
+    return false
+  }
+  draft.files[entry] = changed
+  importInto(draft, program, entry, module)
+  return true
+}
+
+/** The services that start the same file. What that file needs, they all need. */
+export const servicesOf = (draft: Draft, { service, entry }: Program): string[] =>
+  draft.services
+    .filter(runsOwnCode)
+    .map(({ name }) => name)
+    .filter((name) => name === service.name || (entry !== null && programOf(draft, name).entry === entry))

@@ -1,0 +1,49 @@
+import { structuredPatch } from 'diff'
+import { useId, useState } from 'react'
+import { textOf, type Files } from '../../../../contract/files.ts'
+import styles from './Add.module.css'
+
+/** The files that an addition changes. Each unfolds to its diff. */
+export function Changes({ files, edits }: { files: Readonly<Files>; edits: Record<string, string> }) {
+  const id = useId()
+  const isNew = (path: string): number => Number(!Object.hasOwn(files, path))
+  const paths = Object.keys(edits).sort((a, b) => isNew(a) - isNew(b) || a.localeCompare(b))
+  return (
+    <div role="group" aria-labelledby={id}>
+      <div id={id} className={styles.label}>
+        Files that will change
+      </div>
+      <div className={styles.changes}>
+        {paths.map((path) => (
+          <Change key={path} path={path} before={textOf(files, path)} after={edits[path]!} />
+        ))}
+      </div>
+    </div>
+  )
+}
+
+function Change({ path, before, after }: { path: string; before: string | undefined; after: string }) {
+  const [isOpen, setOpen] = useState(false)
+  const { hunks } = structuredPatch(path, path, before ?? '', after, '', '', { context: 2 })
+  const lines = hunks.flatMap((hunk, i) => [...(i > 0 ? ['…'] : []), ...hunk.lines.filter((line) => line[0] !== '\\')])
+  const count = (sign: string): number => lines.filter((line) => line[0] === sign).length
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <code>{path}</code>{' '}
+        <span className={styles.count}>
+          {before === undefined ? 'new' : `+${count('+')}${count('-') > 0 ? ` −${count('-')}` : ''}`}
+        </span>
+      </summary>
+      {isOpen && (
+        <div className={styles.code}>
+          {lines.map((line, i) => (
+            <div key={i} data-sign={before === undefined ? undefined : line[0]}>
+              {before === undefined ? line.slice(1) || ' ' : line}
+            </div>
+          ))}
+        </div>
+      )}
+    </details>
+  )
+}
