@@ -4,8 +4,8 @@ import { parseArgs } from 'node:util'
 import type { InlineConfig } from 'vite'
 import { PackStore } from '../src/cli/packs/store.ts'
 import { sourceDigest } from '../src/cli/versions.ts'
-import { makePackage } from './host/package.ts'
-import { hashFolder, listFiles, megabytes, replaceFolder, sha256File } from '../src/cli/system/files.ts'
+import { addHost } from './host/package.ts'
+import { hashFolder, megabytes, replaceFolder, sha256File } from '../src/cli/system/files.ts'
 import { finishSite, sizeOfFolder } from '../src/cli/site/finish-site.ts'
 import { isolatedPage } from '../src/cli/site/isolated-page.ts'
 import { exclusively } from './mutex.ts'
@@ -82,16 +82,6 @@ function pageStep(): Step {
       progress.note(`${megabytes(sizeOfFolder(DIST))} in dist`)
     },
   }
-}
-
-/**
- * Adds the programs of faultline-host, for WebContainers. The page already has the rest of the package, the sandbox
- * image.
- */
-async function addHost(folder: string): Promise<void> {
-  await makePackage(folder, { image: false })
-  const names = listFiles(folder)
-  fs.writeFileSync(path.join(folder, 'files.json'), JSON.stringify(names))
 }
 
 function pageForAnyCourseStep(): Step {

@@ -3,6 +3,8 @@ type UnavailableReason =
   | 'not-isolated'
   | 'unsupported'
   | 'unreachable'
+  | 'refused'
+  | 'blocked'
   | 'second-boot'
   | 'install-failed'
   | 'out-of-memory'

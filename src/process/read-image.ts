@@ -1,6 +1,7 @@
 import { closeSync, openSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { leftOutMessage } from '../lib/site-file.ts'
 import {
   MORE_FILE,
   optionalPath,
@@ -11,15 +12,26 @@ import {
   type SandboxImage,
 } from './image.ts'
 
+const importFile = (file: string) => import(pathToFileURL(file).href) as Promise<Record<string, unknown>>
+
 /**
  * Reads the sandbox image from the folder to which set-up wrote it (Node). `compiled`: the compiled program, if another
- * thread has it already.
+ * thread has it already. `importModule`: imports the image's JavaScript.
  */
-export async function readImage(folder: string, compiled?: WebAssembly.Module): Promise<SandboxImage> {
+export async function readImage(
+  folder: string,
+  compiled?: WebAssembly.Module,
+  importModule = importFile,
+): Promise<SandboxImage> {
   const manifest = JSON.parse(readFileSync(join(folder, 'manifest.json'), 'utf8')) as ImageManifest
   const bytes = (path: string): Uint8Array<ArrayBuffer> => bytesOf(readFileSync(join(folder, path)))
-  const load = async (path: string) =>
-    import(pathToFileURL(join(folder, path)).href) as Promise<Record<string, unknown>>
+  const load = (path: string) => importModule(join(folder, path))
+  /** A WebContainer has the image of a site, which may have been built without some files. */
+  const optional = (name: string): string => {
+    const leftOut = manifest.optional.find(({ path }) => path === optionalPath(name))?.leftOut
+    if (leftOut !== undefined) throw new Error(leftOutMessage(leftOut))
+    return optionalPath(name)
+  }
   // Other threads compile it in the meantime.
   const program = compiled ?? WebAssembly.compile(bytes('pyodide.asm.wasm'))
   const snapshot = manifest.snapshot && bytes(manifest.snapshot.path)
@@ -41,8 +53,8 @@ export async function readImage(folder: string, compiled?: WebAssembly.Module): 
     rest: null,
     fetchRare: () => Promise.resolve(),
     optional: {
-      bytes: async (name) => bytes(optionalPath(name)),
-      module: (name) => load(optionalPath(name)),
+      bytes: async (name) => bytes(optional(name)),
+      module: async (name) => load(optional(name)),
     },
   }
   for (const part of ['stdlib', 'site'] as const)

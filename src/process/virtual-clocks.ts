@@ -23,7 +23,15 @@ export interface Platform {
 
 let installed: Platform | null = null
 
-export function installPlatform(): Platform {
+/** The globals whose clocks the boundary sets. It also gives them their `crypto` and `FinalizationRegistry`. */
+interface Globals {
+  Date: { now(): number }
+  performance: { now(): number }
+  FinalizationRegistry?: unknown
+}
+
+/** Only the first call installs anything. `globals`: what the interpreter's JavaScript sees in place of the realm's. */
+export function installPlatform(globals: Globals = globalThis): Platform {
   if (installed) return installed
   const realPerformanceNow = performance.now.bind(performance)
   let wall = 0
@@ -33,25 +41,26 @@ export function installPlatform(): Platform {
   }
   let fill = zeros
 
-  Date.now = () => wall
-  performance.now = () => monotonic
+  globals.Date.now = () => wall
+  globals.performance.now = () => monotonic
   const getRandomValues = <T extends ArrayBufferView>(array: T): T => {
     fill(new Uint8Array(array.buffer, array.byteOffset, array.byteLength))
     return array
   }
-  Object.defineProperty(globalThis, 'crypto', {
+  Object.defineProperty(globals, 'crypto', {
     configurable: true,
+    enumerable: true,
     value: Object.freeze({ getRandomValues, randomFillSync: getRandomValues }),
   })
   replaceNodeEntropy(getRandomValues)
   refuseShell()
-  globalThis.FinalizationRegistry = class {
+  globals.FinalizationRegistry = class {
     readonly [Symbol.toStringTag] = 'FinalizationRegistry'
     register(): void {}
     unregister(): boolean {
       return false
     }
-  } as unknown as FinalizationRegistryConstructor
+  }
 
   installed = {
     set(wallMs, monotonicMs) {

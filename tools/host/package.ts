@@ -1,8 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { KEPT } from '../../src/cli/sandbox/places.ts'
-import { listFiles, replaceFolder } from '../../src/cli/system/files.ts'
+import { listFiles, replaceFolder, sha256File } from '../../src/cli/system/files.ts'
 import { CACHE, IMAGE, ROOT } from '../../src/cli/system/paths.ts'
+import type { SiteFile } from '../../src/lib/site-file.ts'
 import { REDOC } from '../redoc.ts'
 import { bundleHost } from './bundle.ts'
 
@@ -40,6 +41,19 @@ export async function makePackage(folder = PACKAGE, { image = true } = {}): Prom
   }
   replaceFolder(next, folder)
   return folder
+}
+
+/**
+ * Adds the package's programs to a site, for WebContainers, with a list of their hashes. The site already has the rest
+ * of the package, the sandbox image.
+ */
+export async function addHost(folder: string): Promise<void> {
+  await makePackage(folder, { image: false })
+  const files = listFiles(folder).map((name): SiteFile => {
+    const file = path.join(folder, name)
+    return { path: name, size: fs.statSync(file).size, sha256: sha256File(file) }
+  })
+  fs.writeFileSync(path.join(folder, 'files.json'), JSON.stringify(files))
 }
 
 /** Copies the files that the services' documentation pages need, with their licences. */

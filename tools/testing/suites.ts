@@ -287,6 +287,11 @@ export const SUITES: Suite[] = [
     dependsOn: [...LAB, ...PAGE, 'src/cli', 'src/runtime/host'],
   },
   {
+    name: 'browser-self-test',
+    files: ['tests/browser/self-test.spec.ts'],
+    dependsOn: [...LAB, ...PAGE, 'src/cli', 'src/runtime/host'],
+  },
+  {
     name: 'browser-folder',
     files: ['tests/browser/page-folder.spec.ts'],
     dependsOn: [...LAB, ...PAGE, 'src/cli/open', 'src/page/folder'],

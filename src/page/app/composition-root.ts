@@ -131,6 +131,11 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     projects: async () =>
       (projects ??= (await import('../stores/persist/project-database.ts')).openProjectDatabase(owner, ports.now)),
     scaffold: async () => (await import('../../lab/scaffold/index.ts')).scaffold,
+    selfTest: async () =>
+      (await import('./self-test/index.ts')).createSelfTest(
+        ports,
+        host === null ? runtime : lazyRuntime(() => ownRuntime(null)),
+      ),
     versions,
     tabs: openTabChannel(owner),
     platform: platform?.store,
@@ -150,7 +155,7 @@ async function ownRuntime(host: string | null): Promise<SandboxRuntime> {
   return createLocalRuntime(new URL('sandbox/', document.baseURI).href)
 }
 
-const webContainer = async () => (await import('./web-container.ts')).createPageWebContainer(new URL(document.baseURI))
+const webContainer = async () => (await import('./web-container.ts')).pageWebContainer()
 
 async function hostRuntime(host: string): Promise<HostRuntime> {
   const { createHostRuntime, socketLine } = await import('../../runtime/remote/index.ts')

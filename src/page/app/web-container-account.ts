@@ -8,6 +8,8 @@ const metaOf = (name: string): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content || undefined
 const settings: AccountSettings = { apiKey: metaOf('webcontainer-api-key'), clientId: metaOf('webcontainer-client-id') }
 
+export const hasApiKey = settings.apiKey !== undefined
+
 /** The page's account, read when the page starts; null if the site has none. */
 export const account: Promise<Account> | null =
   settings.apiKey === undefined && settings.clientId === undefined ? null : open()

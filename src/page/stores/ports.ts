@@ -22,6 +22,7 @@ import type {
 } from './contract.ts'
 import type { PlatformStore } from './learning-platform.ts'
 import type { ProjectStorage } from './playground/types.ts'
+import type { SelfTest } from './self-test.ts'
 import type { Place } from './runtime-choice.ts'
 import type { CheckpointStorage, DraftStorage, FolderJournal, Journal, TabChannel } from './persist/types.ts'
 
@@ -84,6 +85,8 @@ export interface StorePorts {
   projects(): Promise<ProjectStorage>
   /** Writes the files of templates and of "Add". Loaded when first used. */
   scaffold?(): Promise<Scaffold>
+  /** Makes a new test of this browser and this site. Loaded when first used. */
+  selfTest?(): Promise<SelfTest>
   /** What the site was built from. */
   versions?: SiteVersions | undefined
   timers: Timers

@@ -70,6 +70,7 @@ export interface AppStores {
   openProject(id: string): Promise<LessonStores>
   /** Writes the files of templates and of "Add". Loaded when first used. */
   scaffold(): Promise<Scaffold>
+  selfTest: StorePorts['selfTest']
   /** Renders a README as safe HTML, in sections. */
   renderReadme(text: string): Promise<ProseSection[]>
   /** The lab that the host runs from its own folder; null where the page has no host. */
@@ -165,6 +166,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     loadIncidents: async () => (await import('./sitting/incident-history.ts')).readIncidents(ports.sittings),
     projects,
     scaffold: ports.scaffold ?? (() => Promise.reject(new Error('This page has no templates.'))),
+    selfTest: ports.selfTest,
     renderReadme: ports.renderReadme,
     openProject: (id) =>
       whenClosed(async () =>

@@ -21,6 +21,7 @@ const PartReview = lazy(async () => ({ default: (await around()).PartReview }))
 const ProgressPage = lazy(async () => ({ default: (await around()).ProgressPage }))
 const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
 const AccessibilityPage = lazy(() => import('./pages/AccessibilityPage.tsx'))
+const SelfTestPage = lazy(() => import('./self-test/SelfTestPage.tsx'))
 const PlaygroundHome = lazy(() => import('./playground/PlaygroundHome.tsx'))
 const ProjectLoader = lazy(() => import('./playground/ProjectLoader.tsx'))
 const SittingLoader = lazy(async () => ({ default: (await import('./sitting/SittingLoader.tsx')).SittingLoader }))
@@ -149,6 +150,11 @@ function Pages() {
       <Route path="/glossary/*?">
         <Suspense>
           <GlossaryPage />
+        </Suspense>
+      </Route>
+      <Route path="/self-test">
+        <Suspense>
+          <SelfTestPage />
         </Suspense>
       </Route>
       <Route path="/accessibility">

@@ -72,16 +72,19 @@ export async function openControl(runtime: Joinable, options: ControlOptions): P
   )
 }
 
-function refusalOf(request: IncomingMessage, token: string, { origins = [], bridge }: ControlOptions): string | null {
-  const { host = '', origin } = request.headers
-  // In a WebContainer, the service assigns the host names.
-  if (process.versions['webcontainer'] === undefined && !isOwnHostName(request)) return '421 Misdirected Request'
-  const own = bridge !== undefined && origin !== undefined && origin.replace(/^https?:\/\//, '') === host
-  // A request without an origin does not come from a browser, so no page elsewhere can have caused it.
-  if (origin !== undefined && !own && !LOCAL_ORIGIN.test(origin) && !origins.includes(origin)) return '403 Forbidden'
+function refusalOf(request: IncomingMessage, token: string, options: ControlOptions): string | null {
+  // [W10] A WebContainer makes up Host and Origin itself, so only the token can tell who is calling.
+  if (process.versions['webcontainer'] === undefined) {
+    if (!isOwnHostName(request)) return '421 Misdirected Request'
+    if (!isAllowedOrigin(request, options)) return '403 Forbidden'
+  }
   const given = new URL(request.url ?? '/', 'http://localhost').searchParams.get('token') ?? ''
   return isSameToken(given, token) ? null : '401 Unauthorized'
 }
+
+/** A request without an origin does not come from a browser, so no page elsewhere can have caused it. */
+const isAllowedOrigin = ({ headers: { origin } }: IncomingMessage, { origins = [] }: ControlOptions): boolean =>
+  origin === undefined || LOCAL_ORIGIN.test(origin) || origins.includes(origin)
 
 function refuse(socket: Duplex, status: string): void {
   socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`)
@@ -107,7 +110,8 @@ function answer(request: IncomingMessage, response: ServerResponse, bridge: stri
   const headers = { 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' }
   if (bridge !== undefined && request.url?.split('?')[0] === '/bridge') {
     const isolated = {
-      'cross-origin-embedder-policy': 'credentialless',
+      // Every isolated page may frame this value, and Safari knows no other.
+      'cross-origin-embedder-policy': 'require-corp',
       'cross-origin-resource-policy': 'cross-origin',
     }
     response.writeHead(200, { ...headers, ...isolated, 'content-type': 'text/html; charset=utf-8' }).end(bridge)

@@ -32,6 +32,6 @@ export function lackingIn(scope: Scope): RuntimeUnavailable | null {
     : new RuntimeUnavailable(
         'unsupported',
         `It has no ${need[0]}, ${need[1]}.`,
-        'Reading and editing work. Current versions of Chrome, Edge, Firefox and Safari have it, unless a setting switches it off. Labs can also run on your computer.',
+        'Reading and editing work. Current versions of Chrome, Edge and Firefox on the desktop have it, unless a setting turns it off. Labs can also run on your computer.',
       )
 }

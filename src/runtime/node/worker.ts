@@ -5,6 +5,7 @@ import { readImage } from '../../process/read-image.ts'
 import { Engine } from '../engine/engine.ts'
 import { silenceInterpreter } from '../engine/silence-console.ts'
 import { interruptibleSleep } from '../engine/sleep.ts'
+import { installScopedPlatform } from './in-container.ts'
 
 /** The engine in a Node thread. */
 const { folder } = workerData as { folder: string }
@@ -15,7 +16,8 @@ const turn = (): Promise<void> =>
   })
 
 silenceInterpreter()
-const image = await readImage(folder)
+const importModule = process.versions['webcontainer'] === undefined ? undefined : installScopedPlatform()
+const image = await readImage(folder, undefined, importModule)
 const platform = installPlatform()
 const base = `${folder}/`
 let engine: Engine | null = null

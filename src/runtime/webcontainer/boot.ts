@@ -4,6 +4,7 @@ import { messageOf } from '../../lib/error-message.ts'
 import type { Container, ContainerApi } from './api.ts'
 import { coepOf, obstacle, originOf, type Environment } from './environment.ts'
 import { failureOf, failures, tailOf } from './failures.ts'
+import { PROBE, PROBE_FILE, PROBE_PORT, type ContainerFacts } from './probe.ts'
 import { HOST_FOLDER, treeOf, withHost, type HostFiles, type ProjectFiles } from './project.ts'
 
 /** The port in the container on which the host serves the sandbox port. */
@@ -11,9 +12,13 @@ const CONTROL_PORT = 4180
 /**
  * Milliseconds after which a step counts as failed. If the host does not answer, a boot would otherwise wait for ever.
  */
-const BOOT_MS = 90_000
+const BOOT_MS = 60_000
 const INSTALL_MS = 240_000
 const START_MS = 240_000
+
+/** [W9] The steps of a start, in order. Nothing large is downloaded before `copy`. */
+export const BOOT_STEPS = ['reach', 'boot', 'probe', 'copy', 'install', 'start', 'connect'] as const
+export type BootStep = (typeof BOOT_STEPS)[number]
 
 export interface BootOptions {
   api: ContainerApi
@@ -22,7 +27,8 @@ export interface BootOptions {
   project: ProjectFiles
   hostFiles(): Promise<HostFiles>
   /** Called for each step in order, to show the progress. */
-  onStep(step: 'boot' | 'install' | 'start'): void
+  onStep(step: BootStep): void
+  onFacts(facts: ContainerFacts): void
   onPort(port: number, url: string | null): void
   /** Called if the container or its host ends after the start. */
   onGone(failure: RuntimeUnavailable): void
@@ -44,18 +50,23 @@ export async function bootHost(options: BootOptions): Promise<Hosted> {
   const origin = originOf()
   const inTheWay = obstacle(environment)
   if (inTheWay) throw inTheWay
-  const hostFiles = await options.hostFiles().catch((error: unknown) => {
-    throw failures.assets(messageOf(error))
-  })
+  options.onStep('reach')
   const coep = await coepOf(environment)
   // The package requests this address in the same way. The service uses it to choose the headers that such a page
   // needs.
   await environment.reach(`${origin}/headless?coep=${coep}`).catch((error: unknown) => {
-    throw failures.unreachable(origin, messageOf(error))
+    // Under require-corp, the browser also rejects the error page with which the service turns a site away.
+    throw failures.unreachable(origin, messageOf(error), coep === 'require-corp' ? environment : undefined)
   })
   options.onStep('boot')
-  const container = await boot(options.api, coep, origin)
+  const container = await boot(options, coep, origin)
   try {
+    options.onStep('probe')
+    options.onFacts(await probe(container, environment))
+    options.onStep('copy')
+    const hostFiles = await options.hostFiles().catch((error: unknown) => {
+      throw failures.assets(messageOf(error))
+    })
     await mount(container, options.project, hostFiles)
     options.onStep('install')
     await install(container)
@@ -67,8 +78,13 @@ export async function bootHost(options: BootOptions): Promise<Hosted> {
   }
 }
 
-async function boot(api: ContainerApi, coep: 'require-corp' | 'credentialless', origin: string): Promise<Container> {
+async function boot(
+  { api, environment }: BootOptions,
+  coep: 'require-corp' | 'credentialless',
+  origin: string,
+): Promise<Container> {
   try {
+    // The package waits for a message from the service's frame. If that frame is an error page, it waits for ever.
     const booting = api.WebContainer.boot({ coep, workdirName: 'lab' })
     // A container that boots too late is removed again.
     return await within(BOOT_MS, booting, () => {
@@ -76,10 +92,33 @@ async function boot(api: ContainerApi, coep: 'require-corp' | 'credentialless', 
         (late) => late.teardown(),
         () => {},
       )
-      return failures.unreachable(origin, `no answer in ${BOOT_MS / 1000} s`)
+      return failures.refused(origin, BOOT_MS / 1000, environment)
     })
   } catch (error) {
     throw failureOf(error, origin)
+  }
+}
+
+/** Tests with a tiny server whether the page can reach the container at all. */
+async function probe(container: Container, environment: Environment): Promise<ContainerFacts> {
+  await container.mount(treeOf({ [PROBE_FILE]: PROBE }))
+  let unsubscribe = (): void => {}
+  const ready = new Promise<string>((resolve) => {
+    unsubscribe = container.on('server-ready', (port, url) => {
+      if (port === PROBE_PORT) resolve(url)
+    })
+  })
+  const { process, output } = await spawn(container, 'node', [PROBE_FILE])
+  const noServer = () => failures.notStarted('The WebContainer could not start a test server', tailOf(output()))
+  try {
+    const url = await within(BOOT_MS, Promise.race([ready, process.exit.then(() => null)]), noServer)
+    if (url === null) throw noServer()
+    const facts = await environment.visit(url)
+    if (facts === null) throw failures.blocked()
+    return facts
+  } finally {
+    unsubscribe()
+    process.kill()
   }
 }
 
@@ -98,7 +137,7 @@ async function mount(container: Container, project: ProjectFiles, host: HostFile
 }
 
 async function install(container: Container): Promise<void> {
-  const { process, output } = await spawn(container, ['install', '--no-audit', '--no-fund', '--no-progress'])
+  const { process, output } = await spawn(container, 'npm', ['install', '--no-audit', '--no-fund', '--no-progress'])
   const code = await within(INSTALL_MS, process.exit, () => {
     process.kill()
     return failures.installFailed(-1, `${tailOf(output())}\nno end in ${INSTALL_MS / 1000} s`)
@@ -129,6 +168,7 @@ async function start(container: Container, options: BootOptions, origin: string)
   ]
   const { process, output } = await spawn(
     container,
+    'npm',
     ['start', '--', '--wait', '--any-port', '--control', String(CONTROL_PORT)],
     { FAULTLINE_TOKEN: token },
   )
@@ -159,8 +199,8 @@ async function start(container: Container, options: BootOptions, origin: string)
   }
 }
 
-async function spawn(container: Container, args: string[], env: Record<string, string> = {}) {
-  const process = await container.spawn('npm', args, { env })
+async function spawn(container: Container, command: string, args: string[], env: Record<string, string> = {}) {
+  const process = await container.spawn(command, args, { env })
   let said = ''
   void process.output
     .pipeTo(

@@ -1,8 +1,10 @@
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
-import { failures } from './failures.ts'
+import { failures, type SiteAccount } from './failures.ts'
+import { visitProbe } from './frame-line.ts'
+import type { ContainerFacts } from './probe.ts'
 
 /** The properties of the page that decide whether a WebContainer can start in it. */
-export interface Environment {
+export interface Environment extends SiteAccount {
   crossOriginIsolated: boolean
   hasSharedMemory: boolean
   hasWebAssembly: boolean
@@ -11,6 +13,8 @@ export interface Environment {
   embedderPolicy(): Promise<string | null>
   /** Rejects if the host of WebContainers cannot be reached. */
   reach(address: string): Promise<void>
+  /** Loads the probe's page from a container. Resolves to null if the browser does not let it. */
+  visit(url: string): Promise<ContainerFacts | null>
 }
 
 /** The origin of WebContainers. A site can set its own (@webcontainer/api reads the same name). */
@@ -21,8 +25,11 @@ export const originOf = (scope: { WEBCONTAINER_API_IFRAME_URL?: unknown } = glob
       : 'https://stackblitz.com',
   ).origin
 
-export function pageEnvironment(): Environment {
+export function pageEnvironment(hasApiKey: boolean): Environment {
   return {
+    hasApiKey,
+    isLocalhost: ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname),
+    visit: visitProbe,
     crossOriginIsolated: globalThis.crossOriginIsolated === true,
     hasSharedMemory: typeof SharedArrayBuffer === 'function',
     hasWebAssembly: typeof WebAssembly === 'object',

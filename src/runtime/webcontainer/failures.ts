@@ -1,58 +1,89 @@
 import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
 import { messageOf } from '../../lib/error-message.ts'
 
-/** The messages for every reason why a WebContainer is not available (SPEC W2). */
-const RELOAD = 'Reload the page to try it again.'
+const RELOAD = 'Reload the page to try again.'
 
+/** What decides whether StackBlitz serves a site. */
+export interface SiteAccount {
+  isLocalhost: boolean
+  hasApiKey: boolean
+}
+
+/** StackBlitz documents the licence. That it turns away unknown sites without a word is known from users' reports. */
+function accountHelp({ isLocalhost, hasApiKey }: SiteAccount): string {
+  if (isLocalhost) return ''
+  const key = hasApiKey
+    ? "The site's owner should check that its WebContainer API key is enabled and lists this site as allowed."
+    : 'This site has no WebContainer API key, and a published site is likely to need one. Its owner can add it.'
+  return `${key} Commercial use also needs a licence from StackBlitz. `
+}
+
+/** Source: https://webcontainers.io/guides/browser-config */
+const THIRD_PARTY =
+  'Allow third-party cookies and storage for this site (in Brave, lower Shields), and leave any private window.'
+
+/** The messages for every reason why a WebContainer is not available (SPEC W2). */
 export const failures = {
   notIsolated: (): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'not-isolated',
-      'This page is not cross-origin isolated, and a WebContainer starts only in one that is.',
-      "isolated.html is the same page with the headers for it, where the site's host sends them (docs/teaching/DEPLOY.md says how).",
+      'This page is not cross-origin isolated, which a WebContainer requires.',
+      "Use isolated.html: the same page, for which the site's host must send two headers (see docs/teaching/DEPLOY.md).",
     ),
   unsupported: (what: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'unsupported',
       `This browser cannot run a WebContainer: it has no ${what}.`,
-      'Current versions of Chromium browsers, Firefox and Safari 16.4 and later can.',
+      'StackBlitz fully supports Chromium browsers on the desktop, and partly Firefox and Safari 16.4 or later.',
     ),
-  unreachable: (origin: string, detail: string): RuntimeUnavailable =>
+  unreachable: (origin: string, detail: string, site?: SiteAccount): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'unreachable',
       `WebContainers come from ${origin}, which cannot be reached from here${detail === '' ? '' : ` (${detail})`}.`,
-      `Without a network, or where a firewall or an extension blocks that host, they do not start. ${RELOAD}`,
+      `Check your network, and whether a firewall or an extension blocks that host. ${site ? accountHelp(site) : ''}${RELOAD}`,
+    ),
+  refused: (origin: string, seconds: number, site: SiteAccount): RuntimeUnavailable =>
+    new RuntimeUnavailable(
+      'refused',
+      `${origin} responds, but did not boot a WebContainer within ${seconds} s.`,
+      `${accountHelp(site)}Your browser may also be blocking it. ${THIRD_PARTY} ${RELOAD}`,
+    ),
+  blocked: (): RuntimeUnavailable =>
+    new RuntimeUnavailable(
+      'blocked',
+      'The WebContainer has booted, but this page cannot reach it. Most likely, the browser blocks its service worker.',
+      `${THIRD_PARTY} ${RELOAD}`,
     ),
   secondBoot: (): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'second-boot',
-      'This page has a WebContainer already, and there can be one only.',
+      'This page already has a WebContainer, and can have only one.',
       `Stop the lab that runs in it. ${RELOAD}`,
     ),
   installFailed: (code: number, output: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'install-failed',
       `npm install in the WebContainer ended with code ${code}:\n${output}`,
-      "What it says above is npm's own. A private registry or a proxy may stand in the way.",
+      'That output comes from npm. A private registry or a proxy may be the cause.',
     ),
   outOfMemory: (): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'out-of-memory',
       'The browser has no memory left for the WebContainer.',
-      'It needs about 1 GB for a lab of two. Close other tabs, or take the lab with fewer services.',
+      'A lab of two services needs about 1 GB. Close other tabs, or run fewer services.',
     ),
   notStarted: (what: string, output: string): RuntimeUnavailable =>
     new RuntimeUnavailable('not-started', `${what}${output === '' ? '' : `:\n${output}`}`, RELOAD),
   assets: (what: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'assets',
-      `The program that hosts a lab in a WebContainer could not be fetched from this site: ${what}.`,
-      'A build of the page has it (npm run build).',
+      `The files for the WebContainer could not be fetched from this site. ${what}`,
+      `The site needs its folders host/ and sandbox/ as the build wrote them. ${RELOAD}`,
     ),
   ended: (output: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'ended',
-      `The host in the WebContainer has ended${output === '' ? '' : `:\n${output}`}`,
+      `The host in the WebContainer has exited${output === '' ? '' : `:\n${output}`}`,
       RELOAD,
     ),
 } as const

@@ -1,4 +1,5 @@
 import type { OpenLine } from '../remote/line.ts'
+import type { ContainerFacts } from './probe.ts'
 
 /** How many milliseconds to wait for the frame. */
 const TIMEOUT_MS = 30_000
@@ -52,10 +53,34 @@ export const frameLine =
       }
       const timer = setTimeout(fail, TIMEOUT_MS)
       addEventListener('message', onHello)
-      frame.hidden = true
-      frame.title = "The WebContainer's host"
-      frame.tabIndex = -1
-      frame.setAttribute('aria-hidden', 'true')
-      frame.src = new URL('bridge', url).href
-      document.body.append(frame)
+      loadHidden(frame, new URL('bridge', url).href)
     })
+
+/** Loads the probe's page (probe.ts) in a hidden frame. Resolves to null if nothing comes from it. */
+export function visitProbe(url: string): Promise<ContainerFacts | null> {
+  return new Promise((resolve) => {
+    const frame = document.createElement('iframe')
+    const end = (facts: ContainerFacts | null): void => {
+      removeEventListener('message', onMessage)
+      clearTimeout(timer)
+      frame.remove()
+      resolve(facts)
+    }
+    const onMessage = ({ source, data }: MessageEvent<Record<string, unknown> | null>): void => {
+      if (source === frame.contentWindow && data?.['faultline'] === 'probe')
+        end({ node: String(data['node']), hasJspi: data['hasJspi'] === true })
+    }
+    const timer = setTimeout(() => end(null), TIMEOUT_MS)
+    addEventListener('message', onMessage)
+    loadHidden(frame, url)
+  })
+}
+
+function loadHidden(frame: HTMLIFrameElement, url: string): void {
+  frame.hidden = true
+  frame.title = 'WebContainer'
+  frame.tabIndex = -1
+  frame.setAttribute('aria-hidden', 'true')
+  frame.src = url
+  document.body.append(frame)
+}

@@ -4,9 +4,10 @@ import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
 import type { OpenLine } from '../remote/line.ts'
 import { readText, toWire } from '../remote/wire.ts'
-import { bootHost, type BootOptions, type Hosted } from './boot.ts'
+import { bootHost, type BootOptions, type BootStep, type Hosted } from './boot.ts'
 import { failures } from './failures.ts'
 import { frameLine } from './frame-line.ts'
+import type { ContainerFacts } from './probe.ts'
 
 export interface WebContainerOptions extends Pick<BootOptions, 'api' | 'environment' | 'project' | 'hostFiles'> {
   /** Opens the connection to the host. By default, this is a frame of the container's origin. */
@@ -18,23 +19,37 @@ export interface WebContainerRuntime extends SandboxRuntime {
   readonly previews: ReadonlyMap<number, string>
   /** Calls the listener whenever the URLs change. Returns a function that ends this. */
   onPreviews(listener: () => void): () => void
+  /** Calls the listener as each step of a start begins. Returns a function that ends this. */
+  onStep(listener: (step: BootStep) => void): () => void
+  /** What the latest container has reported about itself; null before that. */
+  facts(): ContainerFacts | null
 }
 
-const PHASES = { boot: 'download', install: 'compile', start: 'cold-boot' } as const satisfies Record<
-  string,
-  BootProgress['phase']
->
+const PHASES: Record<BootStep, BootProgress['phase']> = {
+  reach: 'download',
+  boot: 'download',
+  probe: 'download',
+  copy: 'download',
+  install: 'compile',
+  start: 'cold-boot',
+  connect: 'cold-boot',
+}
 
 /** The sandbox in a WebContainer: `faultline-host` on the Node that a browser runs, reached over its WebSocket. */
 export function createWebContainerRuntime(options: WebContainerOptions): WebContainerRuntime {
   const previews = new Map<number, string>()
   const listeners = new Set<() => void>()
+  const stepListeners = new Set<(step: BootStep) => void>()
+  let facts: ContainerFacts | null = null
   const changed = (): void => {
     for (const listener of [...listeners]) listener()
   }
 
   const open: OpenChannel = async (handlers, onProgress) => {
-    const steps = Object.keys(PHASES)
+    const onStep = (step: BootStep): void => {
+      onProgress({ phase: PHASES[step], loaded: 0, total: 0 })
+      for (const listener of [...stepListeners]) listener(step)
+    }
     let hosted: Hosted | null = null
     let opened = false
     let gone = ''
@@ -51,7 +66,10 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
     }
     hosted = await bootHost({
       ...options,
-      onStep: (step) => onProgress({ phase: PHASES[step], loaded: steps.indexOf(step), total: steps.length }),
+      onStep,
+      onFacts(found) {
+        facts = found
+      },
       onPort(port, url) {
         if (url === null) previews.delete(port)
         else previews.set(port, url)
@@ -60,6 +78,7 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
       onGone: (failure) => end(`${failure.message} ${failure.help}`),
     })
     const { url, token } = hosted
+    onStep('connect')
     try {
       const line = await (options.line ?? frameLine)(
         url,
@@ -86,6 +105,13 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
   return {
     ...createRemoteRuntime(open, { spare: false }),
     previews,
+    facts: () => facts,
+    onStep(listener) {
+      stepListeners.add(listener)
+      return () => {
+        stepListeners.delete(listener)
+      }
+    },
     onPreviews(listener) {
       listeners.add(listener)
       return () => {

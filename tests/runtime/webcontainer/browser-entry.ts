@@ -1,8 +1,8 @@
-import { createPageWebContainer } from '../../../src/page/app/web-container.ts'
+import { pageWebContainer } from '../../../src/page/app/web-container.ts'
 import { conformance } from '../conformance.ts'
 
 /** Uses the real service in the page: `npm run e2e:webcontainer`. */
-const loading = createPageWebContainer(new URL(document.baseURI))
+const loading = pageWebContainer()
 
 Object.assign(globalThis, {
   containerTests: { run: async (name: string) => conformance.find((one) => one.name === name)!.run(await loading) },

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { socketLine } from '../../../src/runtime/remote/index.ts'
@@ -8,9 +8,11 @@ import {
   type WebContainerOptions,
   type WebContainerRuntime,
 } from '../../../src/runtime/webcontainer/index.ts'
+import type { ContainerFacts } from '../../../src/runtime/webcontainer/probe.ts'
 import type { HostFiles } from '../../../src/runtime/webcontainer/project.ts'
-import { listFiles } from '../../../src/cli/system/files.ts'
-import { makePackage } from '../../../tools/host/package.ts'
+import { hostFilesFrom } from '../../../src/runtime/webcontainer/site-files.ts'
+import { serve } from '../../../src/cli/site/serve.ts'
+import { addHost } from '../../../tools/host/package.ts'
 import { IMAGE } from '../../../src/cli/system/paths.ts'
 import type { createDouble } from './double.ts'
 
@@ -21,33 +23,33 @@ export const isolated: Environment = {
   hasWebAssembly: true,
   hasServiceWorker: true,
   embedderPolicy: async () => 'credentialless',
+  isLocalhost: true,
+  hasApiKey: false,
   reach: async () => {},
+  // Node has no frames, so this reads the message that the page would post.
+  visit: async (url) => JSON.parse(/\{.*\}/.exec(await (await fetch(url)).text())![0]) as ContainerFacts,
 }
 
-/** The host's package, built from the present sources. */
+/** A site with the host's package, built from the present sources. */
 export interface PackedHost {
   folder: string
-  /** Returns the files in the form in which the page passes them to a container: texts, and the image's bytes. */
+  /** Downloads the package from that site, with the page's own code. */
   files(): Promise<HostFiles>
-  remove(): void
+  remove(): Promise<void>
 }
 
 export async function packHost(): Promise<PackedHost> {
-  const temp = mkdtempSync(path.join(tmpdir(), 'faultline-package-'))
-  const folder = path.join(temp, 'package')
-  await makePackage(folder, { image: false })
-  const read = (root: string, prefix: string): [string, string | Uint8Array][] =>
-    listFiles(root).map((name) => {
-      const file = path.join(root, name)
-      return [
-        `${prefix}${name}`,
-        /\.(js|json|md)$|LICENSE$/.test(name) ? readFileSync(file, 'utf8') : new Uint8Array(readFileSync(file)),
-      ]
-    })
+  const site = mkdtempSync(path.join(tmpdir(), 'faultline-package-'))
+  const folder = path.join(site, 'host')
+  await addHost(folder)
+  const server = await serve({ root: [site, path.dirname(IMAGE)], port: 0 })
   return {
     folder,
-    files: async () => Object.fromEntries([...read(folder, ''), ...read(IMAGE, 'sandbox/')]),
-    remove: () => rmSync(temp, { recursive: true, force: true }),
+    files: () => hostFilesFrom(new URL(server.url)),
+    async remove() {
+      await server.close()
+      rmSync(site, { recursive: true, force: true })
+    },
   }
 }
 

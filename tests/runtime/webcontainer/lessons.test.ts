@@ -7,6 +7,7 @@ import type { Lesson } from '../../../src/contract/lesson.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { loadLesson, loadWorld } from '../../../src/course/lesson/load.ts'
 import type { WebContainerRuntime } from '../../../src/runtime/webcontainer/index.ts'
+import { PAGE_PROJECT } from '../../../src/runtime/webcontainer/site-files.ts'
 import { createStores, processesOf, type LessonStores } from '../../../src/page/stores/index.ts'
 import { ROOT } from '../../../src/cli/system/paths.ts'
 import { fakeBrowser } from '../../page/stores/fakes.ts'
@@ -14,8 +15,6 @@ import { fakeRuntime } from '../../page/ui/fake-runtime.ts'
 import { createDouble } from './double.ts'
 import { packHost, runtimeInDouble, type PackedHost } from './in-double.ts'
 
-/** The project that the page puts into each container (src/page/app/web-container.ts). */
-const PROJECT = { 'package.json': '{"name": "lab", "private": true, "scripts": {"start": "faultline-host ."}}' }
 const LESSONS = path.join(ROOT, 'lessons')
 /** Drills and exams have no checks, and their sittings always run in the page. */
 const all = globSync('*/*/lesson.md', { cwd: LESSONS })
@@ -23,16 +22,18 @@ const all = globSync('*/*/lesson.md', { cwd: LESSONS })
   .filter((id) => existsSync(path.join(LESSONS, id, 'checks')))
   .sort()
 const firstOfEachPart = all.filter((id, i) => path.dirname(id) !== path.dirname(all[i - 1] ?? ''))
+/** It needs optional files of the sandbox, as does the first lesson on models. */
+const DATABASE = '02-one-to-many/06-database'
 
 let host: PackedHost
 let container: WebContainerRuntime
 beforeAll(async () => {
   host = await packHost()
-  container = runtimeInDouble(createDouble(), host, { project: PROJECT })
+  container = runtimeInDouble(createDouble(), host, { project: PAGE_PROJECT })
 }, 120_000)
-afterAll(() => {
+afterAll(async () => {
   container.dispose()
-  host.remove()
+  await host.remove()
 })
 
 /** Opens the lesson as the page does if the learner has chosen a WebContainer. This page has no sandbox of its own. */
@@ -60,8 +61,8 @@ async function open(lesson: Lesson): Promise<LessonStores> {
   return app.openLesson(lesson)
 }
 
-it.each(firstOfEachPart)(
-  '[W7] %s can be done in a WebContainer: Run, a request, an edit, Check',
+it.each([...firstOfEachPart, DATABASE])(
+  '[W7] [W8] %s can be done in a WebContainer: Run, a request, an edit, Check',
   { timeout: 300_000 },
   async (id) => {
     const { lesson, problems } = await loadLesson(path.join(LESSONS, id))

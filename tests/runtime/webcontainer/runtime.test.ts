@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { RuntimeUnavailable } from '../../../src/contract/runtime-unavailable.ts'
+import type { ImageManifest } from '../../../src/process/image.ts'
+import { socketLine } from '../../../src/runtime/remote/index.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { openAccount } from '../../../src/runtime/webcontainer/account.ts'
 import type { Environment } from '../../../src/runtime/webcontainer/environment.ts'
@@ -34,7 +36,7 @@ const runtimeOn = (
   more: Partial<WebContainerOptions> = {},
 ): WebContainerRuntime => runtimeInDouble(double, host, { project: template('fastapi-service'), ...more })
 
-describe('[W1] the sandbox port in a WebContainer, over a double of its API', { timeout: 120_000 }, () => {
+describe('[W1] [W10] the sandbox port in a WebContainer, over a double of its API', { timeout: 120_000 }, () => {
   const double = createDouble()
   let runtime: WebContainerRuntime
   beforeAll(() => {
@@ -47,6 +49,10 @@ describe('[W1] the sandbox port in a WebContainer, over a double of its API', { 
     expect(double.booted[0]).toMatchObject({ coep: 'credentialless' })
   })
 
+  it("reports the container's Node.js", () => {
+    expect(runtime.facts()).toMatchObject({ node: process.versions.node, hasJspi: true })
+  })
+
   it('[L1] the same seed, files and commands have the same hash as on a thread of this program', async () => {
     const own = createNodeRuntime()
     const runs = [1, 2].map((seed) => faultyPair(seed))
@@ -54,6 +60,37 @@ describe('[W1] the sandbox port in a WebContainer, over a double of its API', { 
     own.dispose()
   })
 })
+
+it(
+  '[W8] [W10] a site without PostgreSQL says so, and the host still wants its token',
+  { timeout: 120_000 },
+  async () => {
+    const real = fetch
+    vi.stubGlobal('fetch', async (url: string, init?: RequestInit) => {
+      if (url.includes('/optional/')) return new Response('', { status: 404 })
+      if (!url.includes('manifest.json')) return real(url, init)
+      const manifest = (await (await real(url, init)).json()) as ImageManifest
+      return Response.json({
+        ...manifest,
+        optional: manifest.optional.map((file) => ({ ...file, leftOut: 'PostgreSQL' })),
+      })
+    })
+    let address = ''
+    const runtime = runtimeOn(createDouble(), {
+      line: (url, token) => socketLine(`${(address = url.replace('http', 'ws'))}/?token=${token}`),
+    })
+    onTestFinished(() => {
+      vi.unstubAllGlobals()
+      runtime.dispose()
+    })
+    const compose = 'services: {db: {image: "postgres:17", environment: {POSTGRES_PASSWORD: secret}}}'
+    const watched = await Watched.start(runtime, runRequest({ 'compose.yaml': compose }, { virtualTime: 1e9 }))
+    watched.run.pace({ mode: 'finish' })
+    await watched.until(() => watched.summary !== null)
+    expect(JSON.stringify([watched.events, watched.summary])).toContain('This site was built without PostgreSQL')
+    await expect(socketLine(`${address}/?token=wrong`)({ text() {}, gone() {} })).rejects.toThrow('does not know')
+  },
+)
 
 it('[W3] the package imports nothing but Node and itself, and depends on nothing', () => {
   const programs = listFiles(path.join(host.folder, 'dist'))

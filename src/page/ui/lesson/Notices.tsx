@@ -18,6 +18,7 @@ import { useServiceFailures } from '../editor/use-markers.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { Button, InlineCode } from '../design/index.ts'
 import { placeText } from '../places/use-place.ts'
+import { SelfTestLink } from '../self-test/SelfTestLink.tsx'
 import { Notice } from './Notice.tsx'
 import styles from './Notices.module.css'
 
@@ -290,7 +291,8 @@ function RunFailed() {
       <InlineCode text={failure.detail} />{' '}
       <span className={styles.help}>
         <InlineCode text={failure.help} />
-      </span>
+      </span>{' '}
+      {failure.isBrowser === true && <SelfTestLink />}
     </Notice>
   )
 }
@@ -327,7 +329,8 @@ function RunsElsewhere() {
         </>
       }
     >
-      <InlineCode text={fallback.detail} /> <span className={styles.help}>{fallback.help}</span>
+      <InlineCode text={fallback.detail} /> <span className={styles.help}>{fallback.help}</span>{' '}
+      {fallback.place === 'webcontainer' && <SelfTestLink />}
     </Notice>
   )
 }

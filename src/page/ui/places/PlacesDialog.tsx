@@ -2,6 +2,7 @@ import { useId, useState, type ReactNode } from 'react'
 import { useAppStores, useLessonStores, useRun, type Place } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, InlineCode, tell } from '../design/index.ts'
+import { SelfTestLink } from '../self-test/SelfTestLink.tsx'
 import { hostAddressIn } from './address.ts'
 import { leaveHost } from './leave-host.ts'
 import { OwnComputer } from './OwnComputer.tsx'
@@ -63,8 +64,9 @@ export default function PlacesDialog({ onClose, onDownload }: { onClose(): void;
           )}
         </Option>
         <Option {...option} kind="webcontainer" title="In a WebContainer">
-          This is Node.js in your browser, provided by StackBlitz. It needs a network. The terms of stackblitz.com
-          apply, and some sites ask you to sign in there. The first start copies about 130 MB into it.
+          Experimental. Node.js in your browser, provided by StackBlitz under the terms of stackblitz.com. It needs a
+          network, and copies about 240 MB at each start. A published site is likely to need an API key, and commercial
+          use needs a licence.
           {lesson.runtime === 'webcontainer' && ' This lesson asks for it.'}
         </Option>
         <Option {...option} kind="host" title="On your computer">
@@ -79,6 +81,9 @@ export default function PlacesDialog({ onClose, onDownload }: { onClose(): void;
           onDownload={onDownload}
         />
       )}
+      <p className={styles.test}>
+        Not sure what works here? <SelfTestLink />
+      </p>
     </Dialog>
   )
 }

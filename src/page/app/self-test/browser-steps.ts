@@ -1,0 +1,53 @@
+import { deleteDB, openDB } from 'idb'
+import { lackingIn } from '../../../runtime/local/browser-support.ts'
+import type { StepResult } from '../../stores/self-test.ts'
+import { failed, passed, skipped, type Step } from './step.ts'
+
+const PROBE = 'faultline-self-test'
+const ALLOW_STORAGE = 'Allow cookies and site data for this site, and leave any private window.'
+
+export const browserSteps = (base: URL): Step[] => [
+  { id: 'storage', title: 'Storage', limit: 30, help: ALLOW_STORAGE, run: testStorage },
+  {
+    id: 'service-worker',
+    title: 'Service worker',
+    limit: 120,
+    help: `The course still works online. ${ALLOW_STORAGE}`,
+    run: () => testServiceWorker(base),
+  },
+  {
+    id: 'jspi',
+    title: 'WebAssembly with JSPI',
+    limit: 30,
+    help: '',
+    run() {
+      const lacking = lackingIn(globalThis)
+      return lacking
+        ? failed(`This browser cannot run labs in the page. ${lacking.message}`, lacking.help)
+        : passed('This browser has every feature that the built-in sandbox needs.')
+    },
+  },
+]
+
+async function testStorage(): Promise<StepResult> {
+  const database = await openDB(PROBE, 1, { upgrade: (opened) => void opened.createObjectStore('probe') })
+  try {
+    await database.put('probe', 'written', 'key')
+    if ((await database.get('probe', 'key')) !== 'written') throw new Error('IndexedDB has lost a value.')
+  } finally {
+    database.close()
+    await deleteDB(PROBE)
+  }
+  return passed('Saving works.')
+}
+
+async function testServiceWorker(base: URL): Promise<StepResult> {
+  if (!import.meta.env.PROD || location.search !== '')
+    return skipped('This page was opened by a host, a platform or a development server, and is not kept offline.')
+  if (!isSecureContext)
+    return failed('Browsers allow no service worker over plain HTTP.', 'To work offline, open the site over HTTPS.')
+  if (!('serviceWorker' in navigator)) throw new Error('This browser has no service workers, or has turned them off.')
+  await navigator.serviceWorker.register(new URL('service-worker.js', base))
+  await navigator.serviceWorker.ready
+  return passed('It is active, so lessons open without a network.')
+}

@@ -1,0 +1,105 @@
+import type { ImageManifest } from '../../../process/image.ts'
+import { get } from '../../../runtime/local/assets.ts'
+import type { StepResult } from '../../stores/self-test.ts'
+import { addressesIn } from '../offline/addresses.ts'
+import { failed, passed, skipped, type Step } from './step.ts'
+
+const DEPLOY = 'docs/teaching/DEPLOY.md'
+/** A file that may be cached for longer than this many seconds hides an update of the site. */
+const LONGEST_CACHING = 3600
+
+export const siteManifest = async (base: URL): Promise<ImageManifest> =>
+  (await get(new URL('sandbox/manifest.json', base).href)).json() as Promise<ImageManifest>
+
+const head = (name: string, base: URL): Promise<Response> =>
+  fetch(new URL(name, base), { method: 'HEAD', cache: 'no-store' })
+
+export const siteSteps = (base: URL): Step[] => [
+  {
+    id: 'files',
+    title: 'The site’s files',
+    limit: 60,
+    help: 'Check your connection. If it works, tell the site’s owner.',
+    run: () => testFiles(base),
+  },
+  {
+    id: 'headers',
+    title: 'The site’s headers',
+    needs: 'files',
+    limit: 60,
+    help: 'Check your connection.',
+    run: () => testCaching(base),
+  },
+]
+
+async function testFiles(base: URL): Promise<StepResult> {
+  const manifest = await siteManifest(base)
+  const names = ['editor/manifest.json', ...['worker.js', ...addressesIn(manifest)].map((name) => `sandbox/${name}`)]
+  const problems = await Promise.all(
+    names.map(async (name) => {
+      const { ok, status, headers } = await head(name, base)
+      // Hosts for single-page apps send index.html in place of a missing file.
+      if (ok && !headers.get('content-type')?.startsWith('text/html')) return []
+      return [`${name.split('?')[0]} (${ok ? 'an HTML page instead' : status})`]
+    }),
+  )
+  const missing = problems.flat()
+  if (missing.length > 0)
+    return failed(`Missing: ${missing.join(', ')}.`, 'The site’s owner should upload the whole build again.')
+  const leftOut = new Set([...manifest.files, ...manifest.optional].flatMap((file) => file.leftOut ?? []))
+  const without = leftOut.size > 0 ? ` The site was built without ${[...leftOut].join('; ')}.` : ''
+  return passed(`All ${names.length} files are there, for Python ${manifest.python}.${without}`)
+}
+
+async function testCaching(base: URL): Promise<StepResult> {
+  const stale: string[] = []
+  for (const name of ['index.html', 'sandbox/manifest.json', 'sandbox/worker.js']) {
+    const policy = (await head(name, base)).headers.get('cache-control') ?? ''
+    const seconds = Number(/\bmax-age=(\d+)/i.exec(policy)?.[1] ?? 0)
+    if (seconds > LONGEST_CACHING && !/no-cache|no-store/i.test(policy)) stale.push(`${name} (${policy})`)
+  }
+  return stale.length === 0
+    ? passed('No header keeps an old version of the site in the cache for long.')
+    : failed(
+        `Browsers may keep an old version of ${stale.join(', ')}.`,
+        `The site’s owner should serve everything outside assets/ with \`Cache-Control: no-cache\` (${DEPLOY}).`,
+      )
+}
+
+/** `found`: told where a container can be tested. */
+export const isolationStep = (base: URL, found: (page: 'here' | 'isolated') => void): Step => ({
+  id: 'isolation',
+  title: 'Cross-origin isolation',
+  limit: 60,
+  help: 'Check your connection.',
+  async run() {
+    const ONLY = 'Only WebContainers need this.'
+    const { status, headers } = await head('isolated.html', base)
+    if (status === 404) return skipped(`This site has no isolated.html, as in a learning platform. ${ONLY}`)
+    const [opener, embedder, referrer] = ['cross-origin-opener', 'cross-origin-embedder', 'referrer'].map(
+      (name) => headers.get(`${name}-policy`)?.toLowerCase() ?? 'none',
+    ) as [string, string, string]
+    const policies = `opener policy: ${opener}; embedder policy: ${embedder}`
+    if (!/^same-origin(;|$)/.test(opener) || !/^(credentialless|require-corp)/.test(embedder))
+      return failed(
+        `isolated.html lacks the headers for isolation (${policies}).`,
+        `${ONLY} The site’s owner can add the headers (${DEPLOY}).`,
+      )
+    if (!isSecureContext) return failed('This page is served over plain HTTP.', `${ONLY} Open the site over HTTPS.`)
+    const advice = /(no-referrer|same-origin)$/.test(referrer)
+      ? `\`Referrer-Policy: ${referrer}\` hides this site’s name from StackBlitz, which may then reject its API key.`
+      : ''
+    // The other page may be isolated too, but only this one allows the container's frames.
+    if (!/\/isolated(\.html)?$/.test(location.pathname)) {
+      found('isolated')
+      return passed(`isolated.html has the headers (${policies}).`, advice)
+    }
+    if (!crossOriginIsolated)
+      return failed(
+        `The page has the headers (${policies}), but this browser has not isolated it.`,
+        `${ONLY} Open the page in a tab of its own. Safari and other WebKit browsers need \`require-corp\` (${DEPLOY}).`,
+      )
+    found('here')
+    return passed(`This page is isolated (${policies}).`, advice)
+  },
+})

@@ -1,0 +1,96 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { serve } from '../../src/cli/site/serve.ts'
+import { DIST } from '../../src/cli/system/paths.ts'
+import { serveDouble } from '../runtime/webcontainer/double-service.ts'
+import { violations } from './axe.ts'
+import { LAPTOP, LESSON, PHONE } from './page.ts'
+import { expect, test, type Page } from './test.ts'
+
+test.describe.configure({ timeout: 600_000 })
+/** A group of steps starts Python several times. */
+const GROUP = { timeout: 280_000 }
+
+const group = (page: Page, name = 'This browser and this site') => page.getByRole('region', { name })
+const step = (page: Page, name: string, within?: string) =>
+  group(page, within)
+    .getByRole('listitem')
+    .filter({ has: page.getByRole('heading', { name, exact: true }) })
+const report = (page: Page) => page.getByRole('textbox', { name: 'Report text' })
+const finished = (page: Page, within?: string) =>
+  expect(group(page, within).getByRole('status')).toContainText('Finished', GROUP)
+const withoutJspi = (page: Page) => page.addInitScript(() => void Reflect.deleteProperty(WebAssembly, 'Suspending'))
+
+test.describe('with a double of the service', () => {
+  test.use({ serviceWorkers: 'allow', viewport: LAPTOP })
+
+  test('[W8] [W11] [W12] every step passes, and the container gives the same logs', async ({ page, context }) => {
+    const service = await serveDouble()
+    // As DEPLOY.md says, a site with containers under another name adds that name to the page's policy.
+    const changed = test.info().outputPath('site')
+    const html = fs.readFileSync(path.join(DIST, 'isolated.html'), 'utf8')
+    fs.mkdirSync(changed)
+    fs.writeFileSync(
+      path.join(changed, 'isolated.html'),
+      html.replaceAll('https://stackblitz.com ', 'http://localhost:* '),
+    )
+    const site = await serve({ root: [changed, DIST], port: 0, base: 'course' })
+    try {
+      await page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), service.url)
+      await page.goto(`${site.url}isolated.html#/self-test`)
+      await finished(page)
+      expect(await report(page).inputValue()).not.toMatch(/FAILED|SKIPPED/)
+      expect(service.requests).toEqual([])
+
+      await page.getByRole('button', { name: 'Contact StackBlitz and test a container' }).click()
+      await finished(page, 'WebContainer')
+      await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+      await page.getByRole('button', { name: 'Copy the report' }).click()
+      await expect(page.getByText('Copied.', { exact: true })).toBeVisible()
+      const text = await page.evaluate(() => navigator.clipboard.readText())
+      expect(text).not.toMatch(/FAILED|SKIPPED/)
+      expect(text).toMatch(/PASSED {2}Run PostgreSQL \(\d+\.\d s\)\n.*read it back.*as in the built-in sandbox/)
+      expect(text.match(/as in the built-in sandbox/g)).toHaveLength(4)
+      expect(await violations(page)).toEqual([])
+    } finally {
+      service.close()
+      await site.close()
+    }
+  })
+})
+
+test.describe('on a phone without JSPI', () => {
+  test.use({ serviceWorkers: 'allow', viewport: PHONE })
+
+  test('[W11] the test names what is missing, and leads to the isolated page', async ({ page }) => {
+    await withoutJspi(page)
+    await page.goto('./#/self-test')
+    await finished(page)
+    await expect(step(page, 'WebAssembly with JSPI')).toContainText(/Failed.*Reading and editing work/)
+    await expect(step(page, 'Start the built-in sandbox')).toContainText(/Skipped.*Needs “WebAssembly with JSPI”/)
+    await expect(step(page, 'Storage')).toContainText('Passed')
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(PHONE.width)
+    expect(await violations(page)).toEqual([])
+    await page.emulateMedia({ colorScheme: 'dark' })
+    expect(await violations(page, { onlyColours: true })).toEqual([])
+
+    await page.getByRole('link', { name: 'Repeat the self-test on the isolated page' }).click()
+    await expect(step(page, 'Cross-origin isolation')).toContainText('This page is isolated', GROUP)
+  })
+})
+
+test('[W11] a message about the browser leads to the test, which finds the faults of a site', async ({ page }) => {
+  await withoutJspi(page)
+  await page.addInitScript(() => {
+    navigator.serviceWorker.register = () => Promise.reject(new Error('Storage is blocked.'))
+  })
+  await page.route('**/sandbox/site.zip*', (route) => route.fulfill({ contentType: 'text/html', body: '' }))
+  await page.route('**/isolated.html', (route) => route.fulfill({ contentType: 'text/html', body: '' }))
+  await page.goto(LESSON)
+  await page.getByRole('link', { name: 'Test this browser and site' }).click()
+  await finished(page)
+  await expect(step(page, 'The site’s files')).toContainText(/Failed.*site\.zip\S* \(an HTML page instead\)/)
+  await expect(step(page, 'Service worker')).toContainText(/Failed.*Storage is blocked.*still works online/)
+  await expect(step(page, 'Cross-origin isolation')).toContainText(/Failed.*opener policy: none/)
+  await expect(group(page, 'WebContainer').getByRole('button')).toHaveCount(0)
+})
