@@ -10,7 +10,7 @@ import { launcher } from './tools/vite/launcher.ts'
 import { lessons } from './tools/vite/lessons.ts'
 import { oneLanguage } from './tools/vite/one-language.ts'
 import { offline } from './tools/vite/offline.ts'
-import { lessonPackages } from './tools/vite/packages.ts'
+import { lessonPackages, projectPackages } from './tools/vite/packages.ts'
 import { preloadLesson } from './tools/vite/preload-lesson.ts'
 import { sandboxWorker } from './src/cli/browser/sandbox-worker.ts'
 
@@ -44,6 +44,7 @@ export default defineConfig(({ mode }) => ({
     oneLanguage(),
     accessibilityReport(),
     ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),
+    projectPackages(),
     preloadLesson(),
     sandboxWorker(),
     offline(),

@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import type { InlineConfig } from 'vite'
+import { indexSetting, writeIndexSetting } from '../src/cli/packages/index-setting.ts'
 import { PackStore } from '../src/cli/packs/store.ts'
 import { sourceDigest } from '../src/cli/versions.ts'
 import { addHost } from './host/package.ts'
@@ -132,11 +133,14 @@ function packStep(): Step {
  * need.
  */
 export async function build({ forHosts = false } = {}): Promise<void> {
-  await setup()
+  // pip's settings may change while the sources do not, so every build asks for them.
+  const [index] = await Promise.all([indexSetting(), setup()])
   await exclusively('build', async () => {
     await runStep(pageStep())
     if (forHosts) await runStep(packStep())
+    writeIndexSetting(DIST, index)
   })
+  if (forHosts) console.log(index.note)
 }
 
 /** --local builds for this machine only, and saves the minute that compressing takes. */

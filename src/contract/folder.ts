@@ -1,4 +1,5 @@
 import type { FileContent, Files } from './files.ts'
+import { PACKAGE_LOCK } from './packages.ts'
 
 /**
  * A folder on the learner's machine, as the page uses it: either one to which the browser was given access, or one
@@ -56,9 +57,13 @@ export function checksIn(files: Readonly<Files>): Files {
   return checks.some(([path]) => TEST.test(path)) ? Object.fromEntries(checks) : {}
 }
 
-/** Whether a path may be written: it stays inside the folder, and leads to nothing that is ignored there. */
+/**
+ * Whether a path may be written: it stays inside the folder, and leads to nothing that is ignored there. The page keeps
+ * the lock among a project's files, whereas the commands read it separately.
+ */
 export const isFolderPath = (path: string): boolean =>
-  path.length <= 1024 &&
-  path
-    .split('/')
-    .every((part) => part !== '' && part !== '.' && part !== '..' && !/[\\\0:]/.test(part) && !isIgnoredName(part))
+  path === PACKAGE_LOCK ||
+  (path.length <= 1024 &&
+    path
+      .split('/')
+      .every((part) => part !== '' && part !== '.' && part !== '..' && !/[\\\0:]/.test(part) && !isIgnoredName(part)))

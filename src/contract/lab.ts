@@ -5,6 +5,7 @@ import type { GatewayApi } from './gateway.ts'
 import type { GrafanaConfig } from './grafana.ts'
 import type { InferenceTime } from './inference.ts'
 import type { ModelCard } from './model-card.ts'
+import { PACKAGE_LOCK } from './packages.ts'
 import type { PrometheusConfig } from './prometheus.ts'
 import type { FunctionSchedule } from './schedule.ts'
 import { isBus, type ServerSystem } from './servers.ts'
@@ -216,6 +217,7 @@ function hasFunctions(path: string, files: Readonly<Files>): boolean {
  */
 export const isShape = (path: string, ...versions: readonly Readonly<Files>[]): boolean =>
   PACKAGE_LIST.test(path) ||
+  path === PACKAGE_LOCK ||
   /(^|\/)((docker-)?compose[^/]*\.ya?ml|samconfig\.toml|[^/]*Dockerfile[^/]*|[^/]*\.dockerignore|[^/]*\.env|[^/]+\.sh)$/.test(
     path,
   ) ||

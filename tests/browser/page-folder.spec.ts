@@ -84,22 +84,6 @@ test.describe('a folder that the browser lets the page into', () => {
     await expect(page.getByText('1 of 1 checks')).toBeVisible({ timeout: 60_000 })
   })
 
-  test('[P10] hears where a package that it asks for can be had', async ({ page }) => {
-    await withPicker(page, {
-      'compose.yaml': 'services: {shop: {build: ., command: python main.py}}\n',
-      'requirements.txt': 'fastapi\nloguru\n',
-      'main.py': 'import loguru\n',
-    })
-    await page.getByRole('button', { name: 'Choose a folder' }).click()
-    await editorReady(page)
-    await page.keyboard.press('ControlOrMeta+s')
-    await expect(page.getByRole('button', { name: '1 problem' })).toBeVisible(SLOW)
-    await openPanel(page, 'Events')
-    await expect(
-      page.getByText('requirements.txt:2: loguru is not in this page, which has only what its lessons use').first(),
-    ).toBeVisible()
-  })
-
   test('[O1] shows what another program writes', async ({ page }) => {
     await withPicker(page, PAIR)
     await page.getByRole('button', { name: 'Choose a folder' }).click()

@@ -162,7 +162,7 @@ export const SUITES: Suite[] = [
   { name: 'project-files', files: ['tests/cli/files.test.ts'], dependsOn: [...LAB, 'src/checks/grade', 'src/cli'] },
   {
     name: 'project-packages',
-    files: ['tests/cli/packages.test.ts', 'tests/tools/packages-plugin.test.ts'],
+    files: ['tests/cli/packages.test.ts', 'tests/cli/index-setting.test.ts', 'tests/tools/packages-plugin.test.ts'],
     dependsOn: [...LAB, 'src/cli/packages', 'tools/vite'],
   },
   { name: 'packs', files: ['tests/cli/packs/*.test.ts'], dependsOn: [...LAB, 'src/cli/packages', 'src/cli/packs'] },
@@ -297,6 +297,11 @@ export const SUITES: Suite[] = [
     dependsOn: [...LAB, ...PAGE, 'src/cli/open', 'src/page/folder'],
   },
   { name: 'browser-playground-add', files: ['tests/browser/playground-add.spec.ts'], dependsOn: [...LAB, ...PAGE] },
+  {
+    name: 'browser-playground-packages',
+    files: ['tests/browser/playground-packages.spec.ts'],
+    dependsOn: [...LAB, ...PAGE, 'src/cli/packages', 'tests/lab/packages/mock-index.ts'],
+  },
   { name: 'browser-panels', files: ['tests/browser/panels-alone.spec.ts'], dependsOn: [...PAGE, 'src/contract'] },
   {
     name: 'browser-course-site',

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import type { Plugin } from 'vite'
 import type { Packages } from '../../src/contract/lab.ts'
+import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import type { SitePackage } from '../../src/lab/packages/site.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { readLessons } from './lessons.ts'
@@ -46,4 +47,36 @@ async function packagesOf(root: string): Promise<{ list: SitePackage[]; packages
     'cli/packages/course-packages.ts',
   )
   return packagesOfCourse(await readLessons(root))
+}
+
+const EXTRAS = 'virtual:package-extras'
+/** `fastapi[standard]` includes these for deploying to its maker's cloud. No service imports them. */
+const FOR_DEPLOYING = /^(fastapi-cloud-cli|fastar)\b/
+
+/**
+ * Provides what projects need to install packages: `virtual:package-extras`, and in the development server the setting
+ * that names the index. A build gets that setting afterwards, so that the distributed page names no index.
+ */
+export function projectPackages(): Plugin {
+  return {
+    name: 'faultline:project-packages',
+    resolveId: (id) => (id === EXTRAS ? `\0${EXTRAS}` : null),
+    async load(id) {
+      if (id !== `\0${EXTRAS}`) return null
+      const { packagesHere } =
+        await own<typeof import('../../src/cli/packages/preinstalled.ts')>('cli/packages/preinstalled.ts')
+      const extras = [...(await packagesHere()).values()].map(({ name, requires }) => [
+        name,
+        requires.filter((one) => /\bextra\b/.test(one) && !FOR_DEPLOYING.test(one)),
+      ])
+      return `export default ${JSON.stringify(Object.fromEntries(extras))}`
+    },
+    configureServer(server) {
+      server.middlewares.use(`/${INDEX_SETTING}`, (_request, response, next) => {
+        own<typeof import('../../src/cli/packages/index-setting.ts')>('cli/packages/index-setting.ts')
+          .then(async ({ indexSetting, textOfSetting }) => response.end(textOfSetting(await indexSetting())))
+          .catch(next)
+      })
+    },
+  }
 }

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../contract/lesson.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
-import { metadataIn } from '../packages/archive.ts'
+import { metadataIn } from '../../lab/packages/wheel.ts'
 import { withPackages } from '../packages/provide.ts'
 
 /** Fetches the packages that a lesson needs in addition to the sandbox's, and names those that it got. */

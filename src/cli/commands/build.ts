@@ -17,6 +17,7 @@ import { outlineOf } from '../lms/outline.ts'
 import { refuseOtherFile, scosOfPackage, type PackageKind } from '../lms/package.ts'
 import { writePackage } from '../lms/write-package.ts'
 import { openInBrowser } from '../open/browser.ts'
+import { indexSetting } from '../packages/index-setting.ts'
 import { dim, plain, say, strong } from '../print.ts'
 import { siteCourse } from '../site/course.ts'
 
@@ -71,13 +72,14 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   const told = `${plain(course.look.title ?? 'The course')}, ${plural(course.inPage.cards.length, 'lesson')}: ${out}`
   const leftOut =
     everything || site !== undefined ? [] : unneededParts(course.lessons, { isPackage: lms !== undefined })
+  const index = await indexSetting()
   if (lms !== undefined) {
     const before = scosOfPackage(out)
-    await writePackage(course, path.resolve(out), { kind: lms, local, perLesson, leftOut, site })
+    await writePackage(course, path.resolve(out), { kind: lms, local, perLesson, leftOut, index, site })
     say(`${told}, ${sizeText(fs.statSync(out).size)}. Upload it to your learning platform as a ${NAMES[lms]} package.`)
     sayLeftOut(leftOut)
-    if (site !== undefined)
-      say(`\nIt opens ${site}. Build that site with --allow-platform and the address of your platform.`)
+    if (site === undefined) say(`\n${plain(index.note)}`)
+    else say(`\nIt opens ${site}. Build that site with --allow-platform and the address of your platform.`)
     if (lms === 'scorm') {
       const scos = scosOfPackage(out)
       say(`\n${adviceOn(scos)}`)
@@ -88,7 +90,7 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   }
   const hosted = origins && { origins, course: outlineOf(course).name }
   const hadPlatforms = fs.existsSync(path.join(out, PLATFORM_PAGE))
-  await makeSite(course, path.resolve(out), { local, leftOut, hosted }, (folder) =>
+  await makeSite(course, path.resolve(out), { local, leftOut, index, hosted }, (folder) =>
     replaceFolder(folder, path.resolve(out)),
   )
   const size = sizeOfFolder(out)
@@ -96,6 +98,7 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   if (origins) say(`Packages built with --hosted-at can open it from ${origins.join(', ')}.`)
   else if (hadPlatforms) process.stderr.write(`warning: ${NO_MORE_PLATFORMS}\n`)
   sayLeftOut(leftOut)
+  say(`\n${plain(index.note)}`)
   if (open) await show(out)
   return OK
 }

@@ -1,5 +1,7 @@
 import { stat } from 'node:fs/promises'
 import path from 'node:path'
+import { INDEX_SETTING } from '../../contract/packages.ts'
+import { indexSetting, textOfSetting } from '../packages/index-setting.ts'
 import { serve } from '../site/serve.ts'
 import { OK, UsageError } from '../errors.ts'
 import { readFolder } from '../folder.ts'
@@ -19,9 +21,18 @@ export interface OpenCommand {
 /** `faultline open DIR`: opens the page on a folder of this machine, in any browser. */
 export async function openCommand(dir: string, options: OpenCommand): Promise<number> {
   await check(dir)
-  const root = await pageFolders()
+  const [root, index] = await Promise.all([pageFolders(), indexSetting()])
   const folder = serveFolder(dir, tokenOf)
-  const server = await serve({ root, port: options.port, before: folder.answer })
+  const server = await serve({
+    root,
+    port: options.port,
+    before(request, response) {
+      // The installed command's page names no package index.
+      if (request.url !== `/${INDEX_SETTING}`) return folder.answer(request, response)
+      response.writeHead(200, { 'content-type': 'application/json' }).end(textOfSetting(index))
+      return true
+    },
+  })
   const address = `${server.url}?folder=${folder.token}#/folder`
   if (server.port !== options.port)
     say(

@@ -1,9 +1,11 @@
 import { existsSync, realpathSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import path from 'node:path'
 import * as z from 'zod/mini'
-import { fileOrNoneSchema } from '../../contract/files.ts'
+import { contentOf, fileOrNoneSchema } from '../../contract/files.ts'
 import { LIMITS } from '../../contract/limits.ts'
+import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { SERVED } from '../../page/folder/served.ts'
 import { isOwnHostName, isSameToken } from '../../runtime/host/access-control.ts'
@@ -43,7 +45,9 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string): Serv
   const ways: Record<string, (request: IncomingMessage, response: ServerResponse) => Promise<void>> = {
     [`GET ${SERVED.files}`]: async (_request, response) => {
       if (!existsSync(root)) throw new Error(`The folder ${root} no longer exists: it was moved, renamed or deleted.`)
-      sendJson(response, 200, { ...identity, ...(await readFolder(root)) })
+      const { files, left } = await readFolder(root)
+      const lock = await readFile(path.join(root, PACKAGE_LOCK)).then(contentOf, () => null)
+      sendJson(response, 200, { ...identity, files: lock === null ? files : { ...files, [PACKAGE_LOCK]: lock }, left })
     },
     [`PUT ${SERVED.file}`]: async (request, response) => {
       const asked = writeSchema.safeParse(JSON.parse(await bodyOf(request)))

@@ -4,7 +4,7 @@ import type { LessonOnDisk } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import type { SitePackage } from '../../lab/packages/site.ts'
 import { PackStore } from '../packs/store.ts'
-import { metadataIn } from './archive.ts'
+import { metadataIn } from '../../lab/packages/wheel.ts'
 import { withPackagesSaid } from './provide.ts'
 
 /**

@@ -5,8 +5,9 @@ import { PYTHON, SOURCES } from './lock-file.ts'
 import { fetchSource, findPip, isUnreachable, lastError, runPip, type Pip } from './pip.ts'
 import { DO_WITHOUT } from '../../lab/packages/alternatives.ts'
 import { fits, type Refusal, type Source, type Wanted } from '../../lab/packages/resolve.ts'
-import { formatPin, type Pin, type ProjectLock } from './lock.ts'
-import { filesOfSource } from './source-archive.ts'
+import { formatPin, type Pin } from '../../lab/packages/lock.ts'
+import type { ProjectLock } from './lock.ts'
+import { filesOfSource } from '../../lab/packages/source-archive.ts'
 import type { PackageStore, Stored } from './store.ts'
 
 type Found = Map<string, Stored | Refusal>

@@ -3,8 +3,9 @@ import path from 'node:path'
 import { sha256, writeAtomic } from '../system/files.ts'
 import type { Distribution } from '../../lab/packages/resolve.ts'
 import { PACKAGES_ROOT } from '../../process/image.ts'
-import { archiveOf, filesOf, metadataIn, metadataOf } from './archive.ts'
-import type { Pin } from './lock.ts'
+import { keyOf, type Pin } from '../../lab/packages/lock.ts'
+import { filesOf, metadataIn, metadataOf } from '../../lab/packages/wheel.ts'
+import { archiveOf } from './archive.ts'
 
 /** A package that is stored on this machine. */
 export interface Stored extends Distribution {
@@ -13,8 +14,6 @@ export interface Stored extends Distribution {
   archive: Uint8Array
   sha256: string
 }
-
-const keyOf = ({ name, version, sha256 }: Pin): string => `${name}-${version}-${sha256.slice(0, 12)}`
 
 /** Stores the packages that projects have asked for. Each is fetched once. */
 export class PackageStore {

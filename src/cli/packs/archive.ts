@@ -2,7 +2,8 @@ import { strToU8, unzipSync } from 'fflate'
 import { PACK_ENGINE, PACK_LABEL, type PackLabel } from '../../contract/packs.ts'
 import type { Pack } from '../../lab/packages/packs.ts'
 import { PACKAGES_ROOT } from '../../process/image.ts'
-import { archiveOf, filesOf } from '../packages/archive.ts'
+import { filesOf } from '../../lab/packages/wheel.ts'
+import { archiveOf } from '../packages/archive.ts'
 import { ENGINE, keyOf } from './store.ts'
 
 /** A package's own tests, and libraries that only a C compiler reads. */

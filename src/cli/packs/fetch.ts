@@ -7,7 +7,7 @@ import { CACHE } from '../system/paths.ts'
 import { PYTHON, SOURCES } from '../packages/lock-file.ts'
 import { findPip, lastError, runPip } from '../packages/pip.ts'
 import type { Pack } from '../../lab/packages/packs.ts'
-import { formatPin } from '../packages/lock.ts'
+import { formatPin } from '../../lab/packages/lock.ts'
 import { ENGINE } from './store.ts'
 
 /** Fetches a pack's wheel with this machine's pip. Only the file with the locked hash is accepted. */

@@ -4,7 +4,7 @@ import { sha256, writeAtomic } from '../system/files.ts'
 import { PACK_ENDING } from '../../contract/packs.ts'
 import { PACKS, type Pack } from '../../lab/packages/packs.ts'
 import { UsageError } from '../errors.ts'
-import { metadataIn } from '../packages/archive.ts'
+import { metadataIn } from '../../lab/packages/wheel.ts'
 import type { Stored } from '../packages/store.ts'
 import { PACKAGES } from '../sandbox/places.ts'
 

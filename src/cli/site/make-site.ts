@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { LAUNCHER_SCRIPT } from '../lms/launcher.ts'
+import { writeIndexSetting, type IndexSetting } from '../packages/index-setting.ts'
 import { Progress } from '../system/step-progress.ts'
 import { pageForAnyCourse, xzOf } from './built-page.ts'
 import type { SiteCourse } from './course.ts'
@@ -13,6 +14,7 @@ interface SiteOptions {
   /** Quick to build, but larger. */
   local: boolean
   leftOut: readonly OptionalPart[]
+  index: IndexSetting
   /** Set if the site goes into a package for a learning platform. */
   platform?: PlatformOfPage
   hosted?: HostedPage | undefined
@@ -25,7 +27,7 @@ const OF_WEB_CONTAINERS = ['host', 'isolated.html']
 export async function makeSite(
   { look, inPage, files }: SiteCourse,
   out: string,
-  { local, leftOut, platform, hosted }: SiteOptions,
+  { local, leftOut, index, platform, hosted }: SiteOptions,
   finish: (folder: string) => void,
 ): Promise<void> {
   const { page, image } = await pageForAnyCourse()
@@ -45,6 +47,7 @@ export async function makeSite(
       fs.mkdirSync(path.dirname(path.join(next, name)), { recursive: true })
       fs.writeFileSync(path.join(next, name), content)
     }
+    writeIndexSetting(next, index)
     fs.rmSync(path.join(next, LAUNCHER_SCRIPT))
     if (platform) for (const name of OF_WEB_CONTAINERS) fs.rmSync(path.join(next, name), { recursive: true })
     const target = local ? 'local' : platform ? 'platform' : 'host'

@@ -3,6 +3,8 @@ import type { Place, Requirement } from './requirement.ts'
 /** A requirement, and the line that contains it. */
 interface Asked extends Requirement {
   place: Place
+  /** The values of its --hash options, such as `sha256:9f86…`, if it has any. */
+  hashes?: string[]
 }
 
 /** The packages for which a project asks. */

@@ -1,6 +1,8 @@
 import { compare, valid } from '@renovatebot/pep440'
 import { normalised } from './requirement.ts'
 
+export const PYTHON_VERSION = '3.14.0'
+
 /** The values for the sandbox's Python. */
 const HERE: Record<string, string> = {
   os_name: 'posix',
@@ -12,8 +14,8 @@ const HERE: Record<string, string> = {
   implementation_name: 'cpython',
   platform_python_implementation: 'CPython',
   python_version: '3.14',
-  python_full_version: '3.14.0',
-  implementation_version: '3.14.0',
+  python_full_version: PYTHON_VERSION,
+  implementation_version: PYTHON_VERSION,
 }
 const TOKEN =
   /\s*(?:(?<text>"[^"]*"|'[^']*')|(?<word>[A-Za-z_][\w.]*)|(?<operator>~=|===?|!=|<=?|>=?)|(?<bracket>[()]))/y

@@ -6,8 +6,12 @@ import { normalised } from './requirement.ts'
  * https://packaging.python.org/en/latest/specifications/core-metadata/
  */
 export function readMetadata(text: string): Distribution {
-  const head = text.split(/\r?\n\r?\n/, 1)[0]!.replaceAll('\r', '')
-  const all = (key: string): string[] =>
-    [...head.matchAll(new RegExp(`^${key}: *(.*(?:\\n[ \\t].*)*)`, 'gim'))].map(([, value]) => value!.trim())
+  const all = (key: string): string[] => fieldsIn(text, key)
   return { name: normalised(all('Name')[0] ?? ''), version: all('Version')[0] ?? '', requires: all('Requires-Dist') }
+}
+
+/** The values of one field of a METADATA file. */
+export function fieldsIn(text: string, key: string): string[] {
+  const head = text.split(/\r?\n\r?\n/, 1)[0]!.replaceAll('\r', '')
+  return [...head.matchAll(new RegExp(`^${key}: *(.*(?:\\n[ \\t].*)*)`, 'gim'))].map(([, value]) => value!.trim())
 }

@@ -1,19 +1,27 @@
+import type { PackageProblem } from '../../contract/packages.ts'
 import type { Declared } from './declared.ts'
-import type { Place } from './requirement.ts'
 import type { Distribution, Resolution } from './resolve.ts'
 
 /** The most versions that one line names. */
 const MAX_NAMED = 8
 
+/** The lines of a project's package lists that have no effect, each with the reason and the way out. */
+export const problemsIn = (
+  { unread }: Declared,
+  { lacking }: Pick<Resolution<Distribution>, 'lacking'>,
+): PackageProblem[] => [
+  ...unread.map(({ place, message }) => ({ ...place, message: `${message}.` })),
+  ...lacking.map(({ requirement, place, by, reason, instead }) => {
+    const who = by === '' ? requirement.name : `${requirement.name}, which ${by} asks for,`
+    return { ...place, message: `${who} ${reason}.${instead === '' ? '' : ` ${instead}.`}` }
+  }),
+]
+
 /** Notes for the user about the packages of a project, in a line each. */
-export function tell({ unread }: Declared, { others, lacking }: Resolution<Distribution>): string[] {
-  const where = ({ file, line }: Place): string => `${file}:${line}`
+export function tell(declared: Declared, resolution: Resolution<Distribution>): string[] {
+  const { others } = resolution
   return [
-    ...unread.map(({ place, message }) => `${where(place)}: ${message}.`),
-    ...lacking.map(({ requirement, place, by, reason, instead }) => {
-      const who = by === '' ? requirement.name : `${requirement.name}, which ${by} asks for,`
-      return `${where(place)}: ${who} ${reason}.${instead === '' ? '' : ` ${instead}.`}`
-    }),
+    ...problemsIn(declared, resolution).map(({ file, line, message }) => `${file}:${line}: ${message}`),
     ...[...new Set(others.map(({ place }) => place.file))].map((file) => {
       const all = others.filter(({ place }) => place.file === file)
       const named = all

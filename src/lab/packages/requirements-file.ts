@@ -61,7 +61,12 @@ export function take(
     declared.unread.push({ place, message: `${text} is ${whatIs(text, requirement?.url ?? text)}` })
   else if (!isMeant(requirement.marker)) return
   else if (isConstraint) declared.constraints.set(requirement.name, requirement.specifier)
-  else declared.asked.push({ ...requirement, place })
+  else declared.asked.push({ ...requirement, place, ...hashesIn(line) })
+}
+
+function hashesIn(line: string): { hashes?: string[] } {
+  const hashes = [...line.matchAll(/\s--hash(?:=|\s+)(\S+)/g)].map(([, hash]) => unquoted(hash!).toLowerCase())
+  return hashes.length > 0 ? { hashes } : {}
 }
 
 function whatIs(text: string, address: string): string {

@@ -1,11 +1,14 @@
 import type { Files } from '../../contract/files.ts'
 import { hasProgram, type Lab } from '../../contract/lab.ts'
+import { NOT_IN_COURSE, PACKAGE_LOCK } from '../../contract/packages.ts'
 import { isPack, type PackUse } from '../../contract/packs.ts'
-import { isNothing } from './declared.ts'
+import { isNothing, type Declared } from './declared.ts'
 import { STAND_INS } from './alternatives.ts'
+import { decoded } from './decode.ts'
 import { addPackages, providedBy } from './lab.ts'
+import { keyOf, Lock, type Pin } from './lock.ts'
 import { declaredBy } from './service-requirements.ts'
-import { fits, resolve, type Distribution, type Refusal } from './resolve.ts'
+import { fits, resolve, type Distribution, type Refusal, type Resolution, type Wanted } from './resolve.ts'
 
 /** A package that a site offers in addition to the sandbox's, in a file of its own. */
 export interface SitePackage extends Distribution {
@@ -13,50 +16,106 @@ export interface SitePackage extends Distribution {
   key: string
 }
 
+/** A package that the page has downloaded from the index. `sha256`: the hash of the index's file. */
+export interface Downloaded extends SitePackage {
+  sha256: string
+}
+
 export interface Site {
-  /** The packages of the sandbox. */
-  here: readonly { name: string; version: string }[]
+  /** The packages of the sandbox. `requires`: what their extras need. */
+  here: readonly { name: string; version: string; requires?: readonly string[] }[]
   packages: readonly SitePackage[]
-  /** Fetches one. */
+  /** The packages that this browser has downloaded. Only projects use them. */
+  downloaded?: readonly Downloaded[]
+  /** Returns the archive of a package of either list. */
   get(key: string): Promise<Uint8Array>
 }
 
-const ELSEWHERE =
-  'is not in this page, which has only what its lessons use. On your machine, `npx faultline run` fetches the packages that a project names'
+/** A package that neither the site nor the browser has. */
+export interface Needed extends Wanted {
+  /** The SHA-256 hashes that its --hash options allow; null if it has no such option. */
+  hashes: readonly string[] | null
+  /** The file that the project's lock asks for. */
+  pin: Pin | undefined
+}
+
+export interface ResolvedService {
+  name: string
+  declared: Declared
+  resolution: Resolution<SitePackage>
+}
+
+export const NOT_INSTALLED = 'is not installed'
+const REASONS: Record<PackUse, string> = {
+  lesson: `${NOT_IN_COURSE}, whose checks run with a fixed set of packages. The playground can install it`,
+  project: NOT_INSTALLED,
+}
+
+export const lockIn = (files: Files): Lock => new Lock(decoded(files[PACKAGE_LOCK] ?? ''))
+
+export const builtInOf = ({ here }: Pick<Site, 'here'>): Map<string, Distribution> =>
+  new Map([...here.map((one) => ({ requires: [], ...one })), ...STAND_INS].map((one) => [one.name, one]))
 
 /**
- * Adds packages to a lab in a page: those that its files require and the site has. Notes name the others. Only a
- * project may use packs.
+ * Resolves the requirements of each service with what the page has; null for a server. `obtain` is asked for all other
+ * packages. Only a project may use packs and downloaded packages.
  */
-export async function withSitePackages(files: Files, lab: Lab, site: Site, use: PackUse = 'lesson'): Promise<Lab> {
+export function resolveServices(
+  files: Files,
+  lab: Lab,
+  site: Site,
+  use: PackUse,
+  obtain = async (_needed: Needed): Promise<SitePackage | Refusal> => ({ reason: REASONS[use] }),
+): Promise<(ResolvedService | null)[]> {
   const packOf = (name: string) =>
     use === 'project' ? site.packages.find((one) => one.name === name && isPack(one.key)) : undefined
-  const here = new Map(
-    [...site.here.map((one) => ({ ...one, requires: [] })), ...STAND_INS].map((one) => [one.name, one]),
-  )
-  const source = {
-    find: async (wanted: readonly { name: string; specifier: string }[]) =>
-      new Map(
-        wanted.map(({ name, specifier }): [string, SitePackage | Refusal] => [
-          name,
-          site.packages.find(
-            (wheel) => wheel.name === name && !isPack(wheel.key) && fits(wheel.version, specifier),
-          ) ?? { reason: ELSEWHERE },
-        ]),
-      ),
+  const builtIn = builtInOf(site)
+  const lock = lockIn(use === 'project' ? files : {})
+  const findOne = async (wanted: Wanted, declared: Declared): Promise<SitePackage | Refusal> => {
+    const { name, specifier } = wanted
+    const hashes = use === 'project' ? hashesOf(name, declared) : null
+    const pin = lock
+      .of(name)
+      .find(({ version, sha256 }) => fits(version, specifier) && (hashes?.includes(sha256) ?? true))
+    const needed = { ...wanted, hashes, pin }
+    const reason = lock.missing(name, specifier)
+    return inPage(needed, site) ?? (pin || reason === undefined ? obtain(needed) : { reason })
   }
-  return addPackages(
-    lab,
-    await Promise.all(
-      lab.services.map(async (service) => {
-        const declared = hasProgram(service) ? declaredBy(service, files) : null
-        if (!declared || isNothing(declared)) return null
-        const resolution = await resolve(declared, (name) => here.get(name), source, packOf)
-        const packages = Object.fromEntries(
-          await Promise.all(resolution.packages.map(async ({ key }) => [key, await site.get(key)] as const)),
-        )
-        return providedBy(declared, resolution, packages)
-      }),
-    ),
+  return Promise.all(
+    lab.services.map(async (service) => {
+      if (!hasProgram(service)) return null
+      const declared = declaredBy(service, files)
+      const find = async (wanted: readonly Wanted[]) =>
+        new Map(await Promise.all(wanted.map(async (one) => [one.name, await findOne(one, declared)] as const)))
+      const resolution = await resolve(declared, (name) => builtIn.get(name), { find }, packOf)
+      return { name: service.name, declared, resolution }
+    }),
   )
+}
+
+function hashesOf(name: string, { asked }: Declared): string[] | null {
+  const all = asked.flatMap((one) => (one.name === name ? (one.hashes ?? []) : []))
+  return all.length === 0 ? null : all.flatMap((hash) => /^sha256:(.*)$/.exec(hash)?.slice(1) ?? [])
+}
+
+/** A downloaded package counts only if the lock names it, so that a project has the same versions everywhere. */
+function inPage({ name, specifier, hashes, pin }: Needed, site: Site): SitePackage | undefined {
+  const offered = site.packages.filter((one) => one.name === name && !isPack(one.key) && fits(one.version, specifier))
+  const isFile = (one: SitePackage, sha256: string): boolean => one.key === keyOf({ ...one, sha256 })
+  if (pin === undefined) return offered.find((one) => hashes?.some((hash) => isFile(one, hash)) ?? true)
+  return (
+    offered.find((one) => isFile(one, pin.sha256)) ??
+    site.downloaded?.find((one) => one.name === name && one.version === pin.version && one.sha256 === pin.sha256)
+  )
+}
+
+/** Adds packages to a lab in a page: those that its files require and the page has. Notes name the others. */
+export async function withSitePackages(files: Files, lab: Lab, site: Site, use: PackUse = 'lesson'): Promise<Lab> {
+  const provide = async (service: ResolvedService | null) => {
+    if (service === null || isNothing(service.declared)) return null
+    const { declared, resolution } = service
+    const archives = await Promise.all(resolution.packages.map(async ({ key }) => [key, await site.get(key)] as const))
+    return providedBy(declared, resolution, Object.fromEntries(archives))
+  }
+  return addPackages(lab, await Promise.all((await resolveServices(files, lab, site, use)).map(provide)))
 }

@@ -110,7 +110,10 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     // The address has named the host, so neither the lesson nor the settings choose a place.
     runtimeFor: host !== null ? undefined : (choice, tell) => chosenRuntime(choice, runtimeAt, addressFor, tell),
     readLab: (files) => readLab(files, 'lesson'),
-    ofProjects: { readLab: (files) => readLab(files, 'project') },
+    ofProjects: {
+      readLab: (files) => readLab(files, 'project'),
+      packages: async () => (await import('./package-installer.ts')).packageInstaller,
+    },
     testRules: async (files, path) => (await import('../../lab/prometheus/unit-tests.ts')).failuresIn(files, path),
     composeCompletions: async () => (await import('../../lab/compose/completions.ts')).composeCompletions,
     loadWorld,

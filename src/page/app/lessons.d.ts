@@ -34,6 +34,12 @@ declare module 'virtual:packages' {
   export default packages
 }
 
+/** What the extras of the sandbox's packages require, by package. */
+declare module 'virtual:package-extras' {
+  const extras: Record<string, string[]>
+  export default extras
+}
+
 /** docs/teaching/ACCESSIBILITY.md as HTML. */
 declare module 'virtual:accessibility-report' {
   const html: string

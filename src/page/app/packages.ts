@@ -24,10 +24,25 @@ function archive(key: string): Promise<Uint8Array> {
   return known
 }
 
-export async function withPackages(files: Files, lab: Lab, use: PackUse): Promise<Lab> {
+/** The packages that the page has for a lesson or for a project. */
+export async function siteFor(use: PackUse): Promise<Site> {
   here ??= get('sandbox/manifest.json').then(async (response) => ((await response.json()) as ImageManifest).packages)
   here.catch(() => {
     here = null
   })
-  return withSitePackages(files, lab, { here: await here, packages, get: archive }, use)
+  if (use === 'lesson') return { here: await here, packages, get: archive }
+  const [builtIn, { default: extras }, { downloadedArchive, listDownloaded }] = await Promise.all([
+    here,
+    import('virtual:package-extras'),
+    import('./downloaded-packages.ts'),
+  ])
+  return {
+    here: builtIn.map((one) => ({ ...one, requires: extras[one.name] ?? [] })),
+    packages,
+    downloaded: await listDownloaded(),
+    get: (key) => (packages.some((one) => one.key === key) ? archive(key) : downloadedArchive(key)),
+  }
 }
+
+export const withPackages = async (files: Files, lab: Lab, use: PackUse): Promise<Lab> =>
+  withSitePackages(files, lab, await siteFor(use), use)

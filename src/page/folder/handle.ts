@@ -1,5 +1,6 @@
 import { bytesOf, contentOf, isSame, type FileContent } from '../../contract/files.ts'
 import { isFolderPath, isIgnoredName, type Folder, type FolderReading } from '../../contract/folder.ts'
+import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { Intake } from './intake.ts'
 
 /** A folder that the browser may edit (File System Access). */
@@ -92,7 +93,7 @@ export function handleFolder(
 
 async function* walk(folder: FileSystemDirectoryHandle, below: string): AsyncGenerator<[string, FileSystemFileHandle]> {
   for await (const [name, handle] of folder.entries()) {
-    if (isIgnoredName(name)) continue
+    if (isIgnoredName(name) && `${below}${name}` !== PACKAGE_LOCK) continue
     if (handle.kind === 'directory') yield* walk(handle as FileSystemDirectoryHandle, `${below}${name}/`)
     else yield [`${below}${name}`, handle as FileSystemFileHandle]
   }

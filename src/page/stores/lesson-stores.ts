@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { ChecksStore } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
 import type { FileContent, Files, LeftOut, Lesson, RunLink } from './contract.ts'
+import type { PackagesStore } from './packages.ts'
 import type { Autosave } from './persist/autosave.ts'
 import type { OpenProject } from './playground/types.ts'
 import type { Arrival } from './replay.ts'
@@ -37,6 +38,8 @@ export interface LessonStores {
   folder: OpenFolder | null
   /** Only in a project of the playground. */
   playground?: OpenProject
+  /** Only in a project, a folder, or a link to either. */
+  packages?: PackagesStore
   /** The workspace as a project for the learner's own machine, by path. */
   project(): Promise<Files>
   /** Returns the path of a link to the moment in view. Rejects with an error that has a `help`. */

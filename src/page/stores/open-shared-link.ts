@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla'
+import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { createChecks } from './checks.ts'
 import { DEFAULT_EPOCH, servicesIn, textOf, type Lesson, type RunLink } from './contract.ts'
 import { applyEdits, editsOf, type ProjectFiles } from './files.ts'
@@ -9,6 +10,7 @@ import type { LessonStores, SharedState } from './lesson-stores.ts'
 import { replaceDraft } from './persist/replace-draft.ts'
 import { loadDraft, NO_AUTOSAVE } from './persist/autosave.ts'
 import type { Draft } from './persist/types.ts'
+import { openPackages, writeLock } from './packages.ts'
 import { filesAfter } from './past-run.ts'
 import { originOf, type LoadLesson } from './playground/origin.ts'
 import { hasRun, projectLink } from './playground/project-link.ts'
@@ -45,9 +47,12 @@ export async function openShared(
   const files = link.project === undefined ? all : () => servicesIn(all())
   const replay = { files: began, epoch: link.epoch ?? DEFAULT_EPOCH, commands: link.commands, until: link.until }
   const { pace } = settings.getState()
+  // If the link does not pin its packages, the receiver's choice of versions applies to the replay.
+  let lock: ProjectFiles = {}
+  const readLab = (read: ProjectFiles) => ports.readLab({ ...read, ...lock })
   const run = createRun(
     { lessonId: lesson.id, seed: link.seed, pace, files, ...(hasRun(link) ? { replay } : {}) },
-    ports,
+    { ...ports, readLab },
   )
   // Somebody else's code passes these checks, so they do not count as the learner's progress.
   const checks = createChecks({ lesson, files, checks: () => lesson.checks, onVerdict: () => {} }, ports)
@@ -64,7 +69,19 @@ export async function openShared(
   ]
   // This only reads the Compose file, for the map.
   if (waits) run.filesChanged()
-  else void run.store.getState().start()
+  const packages = openPackages(
+    {
+      workspace,
+      run: run.store,
+      files: () => (hasRun(link) ? { ...began, ...lock } : files()),
+      starts: !waits,
+      saveLock(text) {
+        lock = { [PACKAGE_LOCK]: text }
+        if (all()[PACKAGE_LOCK] === began[PACKAGE_LOCK] || !hasRun(link)) writeLock(workspace, text)
+      },
+    },
+    ports,
+  )
   return {
     lesson,
     workspace,
@@ -72,6 +89,7 @@ export async function openShared(
     run: run.store,
     checks: checks.store,
     ui,
+    ...packages.stores,
     terminal: lazyTerminal(run.store, workspace, settings, ports),
     shared: {
       store,
@@ -91,6 +109,7 @@ export async function openShared(
     },
     async dispose() {
       for (const stop of unsubscribe) stop()
+      packages.dispose()
       run.dispose()
       checks.dispose()
     },

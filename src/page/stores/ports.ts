@@ -1,5 +1,6 @@
 import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../contract/experiment.ts'
 import type { Scaffold } from '../../contract/scaffold.ts'
+import type { PackageInstaller } from '../../contract/packages.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
 import type {
   ClockState,
@@ -49,7 +50,9 @@ export interface StorePorts {
    */
   readLab(files: Files): LabReading | Promise<LabReading>
   /** Replaces ports for a folder, which may use the site's packs. */
-  ofProjects?: Pick<StorePorts, 'readLab'>
+  ofProjects?: Pick<StorePorts, 'readLab' | 'packages'>
+  /** Installs Python packages. Only projects have it. Loaded when first used. */
+  packages?(): Promise<PackageInstaller>
   /** Runs unit tests for alerting rules, and returns why they do not pass. Loaded when first used. */
   testRules?(files: Files, path: string): Promise<string[]>
   /** The words that a lab's Compose file may contain, for the editor. Loaded when first used. */

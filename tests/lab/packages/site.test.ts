@@ -11,7 +11,7 @@ const project = (requirements: string): Files => ({
   'other/main.py': '',
 })
 
-it('[P10] a page fetches what a lab asks for and the site has, and names the rest with its way out', async () => {
+it('[P10] [PG14] a page fetches what a lab asks for and the site has, and names the rest with its way out', async () => {
   const fetched: string[] = []
   const site: Site = {
     here: [{ name: 'fastapi', version: '0.168.0' }],
@@ -37,7 +37,7 @@ it('[P10] a page fetches what a lab asks for and the site has, and names the res
   const lacks = await lab('loguru\nfastapi==0.95\n')
   expect(lacks.packages).toBeUndefined()
   expect(lacks.notes).toEqual([
-    'api/requirements.txt:1: loguru is not in this page, which has only what its lessons use. On your machine, `npx faultline run` fetches the packages that a project names.',
+    'api/requirements.txt:1: loguru is not part of this course, whose checks run with a fixed set of packages. The playground can install it.',
     'api/requirements.txt: the sandbox has its packages in one version each. These run: fastapi 0.168.0 (==0.95).',
   ])
   expect(fetched).toHaveLength(2)

@@ -1,7 +1,7 @@
 import { gzipSync, strFromU8, strToU8, zipSync } from 'fflate'
 import { packTar } from 'modern-tar'
 import { describe, expect, it } from 'vitest'
-import { filesOfSource } from '../../../src/cli/packages/source-archive.ts'
+import { filesOfSource } from '../../../src/lab/packages/source-archive.ts'
 
 const tar = async (folder: string, files: Record<string, string>) =>
   gzipSync(

@@ -28,7 +28,7 @@ async function install(): Promise<void> {
     const keep = list
       .getEntries()
       .map(({ name }) => name)
-      .filter((url) => url.includes('/sandbox/'))
+      .filter((url) => url.includes('/sandbox/') || url.includes('/packages/'))
     if (keep.length > 0) active?.postMessage({ keep })
     // This archive is the last file that every lab loads. A first visit fetches only what it uses.
     if (isReturning && keep.some((url) => url.includes('/site.zip')))

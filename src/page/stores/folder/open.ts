@@ -3,6 +3,7 @@ import { checksIn, servicesIn, textsOf, type Folder } from '../contract.ts'
 import { editsOf } from '../files.ts'
 import type { FolderState, LessonStores } from '../lesson-stores.ts'
 import { openOwnRun } from '../own-run.ts'
+import { openPackages } from '../packages.ts'
 import type { StorePorts } from '../ports.ts'
 import { contextFolder } from '../affected-services.ts'
 import type { SettingsStore } from '../settings.ts'
@@ -31,6 +32,7 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
   const files = () => servicesIn(all())
   const checks = () => checksIn(all())
   const own = openOwnRun(workspace, { lesson, files, checks, onVerdict: () => {} }, settings, ports)
+  const packages = openPackages({ workspace, run: own.run.store, files, starts: false }, ports)
 
   return {
     lesson,
@@ -52,10 +54,12 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
         workspace.setState({ open, active: open[0] ?? '' })
       },
     },
+    ...packages.stores,
     terminal: lazyTerminal(own.run.store, workspace, settings, ports),
     project: () => ports.projectOf({ ...lesson, checks: textsOf(checks()) }, files()),
     share: () => shareOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports),
     async dispose() {
+      packages.dispose()
       own.dispose()
       await autosave.dispose()
     },

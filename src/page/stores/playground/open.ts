@@ -4,6 +4,7 @@ import { checksIn, labFileIn, servicesIn, textsOf, type Lesson, type RunLink } f
 import { groundOfLink, lessonOf } from '../folder/lesson.ts'
 import type { LessonStores } from '../lesson-stores.ts'
 import { openOwnRun } from '../own-run.ts'
+import { openPackages } from '../packages.ts'
 import { autosaveWorkspace, loadDraft } from '../persist/autosave.ts'
 import type { StorePorts } from '../ports.ts'
 import type { SettingsStore } from '../settings.ts'
@@ -55,7 +56,8 @@ export async function openProject(id: string, playground: Playground): Promise<L
     const links = await ports.links()
     return links.writeLink(projectLink({ ...card.getState(), files: workspace.getState().files }, run, links))
   }
-  if (labFileIn(workspace.getState().files) !== undefined) void own.run.store.getState().start()
+  const starts = labFileIn(files()) !== undefined
+  const packages = openPackages({ workspace, run: own.run.store, files, starts }, ports)
 
   return {
     lesson,
@@ -75,10 +77,12 @@ export async function openProject(id: string, playground: Playground): Promise<L
       },
     },
     ...(own.experiments ? { experiments: own.experiments } : {}),
+    ...packages.stores,
     terminal: lazyTerminal(own.run.store, workspace, settings, ports),
     project: () => ports.projectOf({ ...lesson, title: card.getState().name, checks: textsOf(checks()) }, files()),
     share: async () => share(await runLinkOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports)),
     async dispose() {
+      packages.dispose()
       own.dispose()
       await autosave.dispose()
     },

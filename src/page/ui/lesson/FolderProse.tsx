@@ -6,6 +6,7 @@ import { plural } from '../../../lib/plural.ts'
 import { findNestedProjects, useLessonStores, useWorkspace, type OpenFolder } from '../../stores/index.ts'
 import { Button } from '../design/index.ts'
 import { AddSection } from '../playground/add/AddSection.tsx'
+import { PackagesSection } from '../packages/PackagesSection.tsx'
 import { Sections } from './LessonText.tsx'
 import { OpeningHeading } from './OpeningHeading.tsx'
 import { PANE } from './panes.ts'
@@ -33,6 +34,7 @@ export function FolderProse({ folder }: { folder: OpenFolder }) {
       <OpeningHeading title={folder.name} />
       <Facts folder={folder} />
       {hasLab && <AddSection />}
+      {hasLab && <PackagesSection />}
       {sections.length > 0 && <Sections sections={sections} untitled="README" />}
       {sections.length === 0 ? (
         <section aria-labelledby="ways-on">

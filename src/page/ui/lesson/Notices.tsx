@@ -17,6 +17,7 @@ import {
 import { useServiceFailures } from '../editor/use-markers.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { Button, InlineCode } from '../design/index.ts'
+import { LazyPackageNotices } from '../packages/LazyPackageNotices.tsx'
 import { placeText } from '../places/use-place.ts'
 import { SelfTestLink } from '../self-test/SelfTestLink.tsx'
 import { Notice } from './Notice.tsx'
@@ -45,11 +46,13 @@ export function Notices() {
       <LessonCorrected />
       <NotStored />
       <ComposeProblems />
+      <LazyPackageNotices>
+        <ComposeChanged />
+      </LazyPackageNotices>
       <ServiceFailures />
       <RunFailed />
       <RunsElsewhere />
       <RunEnded />
-      <ComposeChanged />
       {hasWentBack && (
         <Suspense>
           <WentBack />

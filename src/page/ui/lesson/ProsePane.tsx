@@ -1,6 +1,8 @@
 import { lazy, Suspense } from 'react'
 import { FOLDER_LINK, useLessonStores } from '../../stores/index.ts'
+import { LazyPackageNotices } from '../packages/LazyPackageNotices.tsx'
 import { SittingPane } from '../sitting/lazy-sitting.ts'
+import { useIsPhone } from '../use-media-query.ts'
 import { CheckBar } from './CheckBar.tsx'
 import { LessonEnd } from './LessonEnd.tsx'
 import { Prose } from './Prose.tsx'
@@ -26,8 +28,11 @@ export function ProsePane() {
 function TextPane() {
   const { folder, playground, lesson } = useLessonStores()
   const place = useReadingPlace(lesson.id)
+  // A phone shows the other notices with the code, but the lab may be waiting for an answer to this one.
+  const isPhone = useIsPhone()
   return (
     <div className={styles.pane}>
+      {isPhone && <LazyPackageNotices />}
       <div className={styles.scroll} tabIndex={-1} {...place}>
         {playground !== undefined ? (
           <Suspense>

@@ -7,6 +7,7 @@ import { PANE } from '../lesson/panes.ts'
 import { followProseLink } from '../lesson/prose-links.ts'
 import { useReadme } from '../lesson/use-readme.ts'
 import { AddSection } from './add/AddSection.tsx'
+import { PackagesSection } from '../packages/PackagesSection.tsx'
 import prose from '../lesson/Prose.module.css'
 
 /** The pane beside a project's code: ways to extend the project and to break it, and its README. */
@@ -29,6 +30,7 @@ export default function ProjectPane({ project }: { project: OpenProject }) {
       <OpeningHeading title={name} />
       <AddSection />
 
+      <PackagesSection />
       {sections.length > 0 && <Sections sections={sections} untitled="README" />}
     </article>
   )

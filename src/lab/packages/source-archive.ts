@@ -1,7 +1,7 @@
 import { gunzipSync, strFromU8, strToU8, unzipSync } from 'fflate'
 import { unpackTar } from 'modern-tar'
-import { DO_WITHOUT } from '../../lab/packages/alternatives.ts'
-import { readMetadata } from '../../lab/packages/metadata.ts'
+import { DO_WITHOUT } from './alternatives.ts'
+import { readMetadata } from './metadata.ts'
 import { requiredBy } from './egg-info.ts'
 
 type Content = Map<string, Uint8Array>

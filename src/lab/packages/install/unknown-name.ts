@@ -1,0 +1,25 @@
+import { nearest } from '../../../lib/spelling.ts'
+
+/** Modules whose package has another name. */
+const PACKAGE_OF: ReadonlyMap<string, string> = new Map([
+  ['bs4', 'beautifulsoup4'],
+  ['dateutil', 'python-dateutil'],
+  ['dotenv', 'python-dotenv'],
+  ['jose', 'python-jose'],
+  ['jwt', 'pyjwt'],
+  ['pil', 'pillow'],
+  ['slugify', 'python-slugify'],
+  ['yaml', 'pyyaml'],
+])
+
+/** Modules of the standard library that often end up in a list of packages. */
+const STANDARD: ReadonlySet<string> = new Set(
+  'collections csv functools hashlib itertools json math os random re sqlite3 sys threading time urllib'.split(' '),
+)
+
+/** Says what to do about a name that the index does not know. `known`: the names of the packages in the page. */
+export function whyUnknown(name: string, known: readonly string[]): string {
+  if (STANDARD.has(name)) return 'is part of Python, not a package. Remove it from the list'
+  const meant = PACKAGE_OF.get(name) ?? nearest(name, known)
+  return `is not on the package index. Check the spelling${meant === null ? '' : `: you may mean ${meant}`}`
+}

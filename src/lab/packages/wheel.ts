@@ -1,0 +1,43 @@
+import { strFromU8, unzipSync, zipSync, type Zippable } from 'fflate'
+import { readMetadata } from './metadata.ts'
+import type { Distribution } from './resolve.ts'
+
+/** Compiled files, and files needed only to build them. */
+const FOREIGN = /\.(so|pyd|dll|dylib|exe|pyx|pxd|c|cc|cpp|h|hpp|pyi)$/
+/**
+ * Files that a wheel installs outside site-packages. Only Python's own are kept. Source:
+ * https://packaging.python.org/en/latest/specifications/binary-distribution-format/
+ */
+const DATA = /^[^/]+\.data\/(purelib|platlib)\//
+const METADATA = /^[^/]+\.dist-info\/METADATA$/
+/** fflate writes local time. A fixed time makes equal wheels give equal archives. */
+const MTIME = new Date(1980, 0, 1)
+
+/** Returns the files that pip would install from a wheel into site-packages, without compiled ones. */
+export function filesOf(wheel: Uint8Array): Map<string, Uint8Array> {
+  const entries = Object.entries(unzipSync(wheel, { filter: ({ name }) => !name.endsWith('/') && !FOREIGN.test(name) }))
+  return new Map(
+    entries
+      .map(([name, bytes]) => [name.replace(DATA, ''), bytes] as const)
+      .filter(([name]) => !/^[^/]+\.data\//.test(name)),
+  )
+}
+
+/** Packs installed files into an archive for Lab.packages. `level`: how much to compress them. */
+export function zipOf(files: Iterable<readonly [string, Uint8Array]>, level: 0 | 9 = 0): Uint8Array {
+  const entries = [...files].map(([name, bytes]): [string, Zippable[string]] => [
+    name,
+    [bytes, { level, mtime: MTIME }],
+  ])
+  return zipSync(Object.fromEntries(entries), { level: 0 })
+}
+
+/** Reads the metadata from an archive of installed files. */
+export const metadataIn = (archive: Uint8Array): Distribution =>
+  metadataOf(new Map(Object.entries(unzipSync(archive, { filter: ({ name }) => METADATA.test(name) }))))
+
+export const metadataOf = (files: ReadonlyMap<string, Uint8Array>): Distribution => readMetadata(metadataText(files))
+
+/** The text of the METADATA file among installed files; '' if there is none. */
+export const metadataText = (files: ReadonlyMap<string, Uint8Array>): string =>
+  strFromU8([...files].find(([name]) => METADATA.test(name))?.[1] ?? new Uint8Array())

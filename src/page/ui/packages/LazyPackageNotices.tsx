@@ -1,0 +1,17 @@
+import { lazy, Suspense, type ReactNode } from 'react'
+import { NOT_IN_COURSE } from '../../../contract/packages.ts'
+import { useLessonStores, useRun } from '../../stores/index.ts'
+
+const PackageNotices = lazy(() => import('./PackageNotices.tsx'))
+
+/** Loads the notices about packages where there can be any. `children` are shown while there is none. */
+export function LazyPackageNotices({ children }: { children?: ReactNode }) {
+  const { packages } = useLessonStores()
+  const lacks = useRun((run) => run.began?.lab.notes?.some((note) => note.includes(NOT_IN_COURSE)))
+  if (packages === undefined && !lacks) return children
+  return (
+    <Suspense>
+      <PackageNotices>{children}</PackageNotices>
+    </Suspense>
+  )
+}
