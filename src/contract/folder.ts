@@ -44,6 +44,9 @@ const PASSED_OVER =
 /** Whether a file or folder of this name is not part of a project. */
 export const isIgnoredName = (name: string): boolean => PASSED_OVER.test(name)
 
+/** Whether a file or folder was added by an operating system or an archiver. */
+export const isLitter = (name: string): boolean => /^(__MACOSX|\._.*|\.DS_Store|Thumbs\.db|desktop\.ini)$/.test(name)
+
 /** Tests of the lab, in checks/ at the root. Other files there may belong to a package of a service. */
 const TEST = /^checks\/(.*\/)?(test_[^/]*|[^/]*_test|conftest)\.py$/
 

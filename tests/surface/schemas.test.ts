@@ -23,6 +23,10 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
     linkVersion: ['src/contract/link-encoding.ts', 'VERSION'],
   },
   'recorded-run': { run: ['src/checks/explore/schedule.ts', 'scheduleSchema'] },
+  'exported-project': {
+    manifest: ['src/lab/export/manifest.ts', 'manifestSchema'],
+    manifestPath: ['src/lab/export/manifest.ts', 'MANIFEST'],
+  },
   scenario: { scenario: ['src/cli/search/scenario.ts', 'scenarioSchema'] },
   'local-storage': {
     journal: ['src/page/stores/persist/local.ts', 'journalledSchema'],

@@ -302,6 +302,11 @@ export const SUITES: Suite[] = [
     files: ['tests/browser/playground-packages.spec.ts'],
     dependsOn: [...LAB, ...PAGE, 'src/cli/packages', 'tests/lab/packages/mock-index.ts'],
   },
+  {
+    name: 'browser-playground-import',
+    files: ['tests/browser/playground-import.spec.ts'],
+    dependsOn: [...LAB, ...PAGE, 'src/page/folder', 'tests/page/app/import'],
+  },
   { name: 'browser-panels', files: ['tests/browser/panels-alone.spec.ts'], dependsOn: [...PAGE, 'src/contract'] },
   {
     name: 'browser-course-site',

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { contentOf } from '../../contract/files.ts'
-import { isFolderPath, isIgnoredName, type FolderReading } from '../../contract/folder.ts'
+import { isFolderPath, isIgnoredName, isLitter, type FolderReading } from '../../contract/folder.ts'
 import { LIMITS } from '../../contract/limits.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { Intake } from '../../page/folder/intake.ts'
@@ -11,9 +11,6 @@ import { unpack } from './unpack.ts'
 
 /** The most bytes to unpack. A lab accepts fewer. */
 const MAX_UNPACKED_BYTES = 4 * LIMITS.folderBytes
-
-/** Whether a file or folder was added by an operating system or an archiver. */
-export const isLitter = (name: string): boolean => /^(__MACOSX|\._.*|\.DS_Store|Thumbs\.db|desktop\.ini)$/.test(name)
 
 /** A virtual environment can have any name, but always has site-packages. */
 const isIgnored = (name: string): boolean =>

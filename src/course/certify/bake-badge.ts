@@ -1,3 +1,4 @@
+import { crc32 } from '../../lib/crc32.ts'
 import { strToU8, zlibSync } from 'fflate'
 import { concat } from '../../lib/bytes.ts'
 import { emblemOf, emblemShapes, type EmblemColours, type Engraving } from './emblem.ts'
@@ -46,13 +47,4 @@ function chunk(type: string, data: Uint8Array): Uint8Array {
   bytes.set(data, 8)
   view.setUint32(data.length + 8, crc32(bytes.subarray(4, data.length + 8)))
   return bytes
-}
-
-function crc32(bytes: Uint8Array): number {
-  let crc = ~0
-  for (const byte of bytes) {
-    crc ^= byte
-    for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0xedb88320 : crc >>> 1
-  }
-  return ~crc >>> 0
 }

@@ -82,13 +82,17 @@ export function filesBeside(
 ): string[] {
   const named = namedIn(dotEnv)
   if (named.length > 0) return named.filter((name) => !isWiring(files, name))
-  const override = OVERRIDES.map((name) => resolvePath(base, name)!).find((name) => has(files, name))
+  const override = overrideIn(files, base)
   return override === undefined || isWiring(files, override) || readText(files, override, problems) === undefined
     ? [path]
     : [path, override]
 }
 
-const isWiring = (files: LabFiles, path: string): boolean => {
+/** The override that Compose reads by itself, for a Compose file in this folder. */
+export const overrideIn = (files: LabFiles, folder: string): string | undefined =>
+  OVERRIDES.map((name) => resolvePath(folder, name)!).find((name) => has(files, name))
+
+export const isWiring = (files: LabFiles, path: string): boolean => {
   const text = textOf(files, path)
-  return text !== undefined && /^(#.*\n)*# Puts toxiproxy and a tap between the services/.test(text)
+  return text !== undefined && /^(#.*\r?\n)*# Puts toxiproxy and a tap between the services/.test(text)
 }

@@ -1,4 +1,8 @@
 import { textOf, type Files } from '../../contract/files.ts'
+import { composeFileIn, filesBeside, readDotEnv } from '../compose/compose-files.ts'
+import { defaultComposeFor } from '../compose/default-compose.ts'
+import { folderOf } from '../paths.ts'
+import { problemsIn } from '../problems.ts'
 
 /**
  * The Compose files of an exported project: its own, and the one with the wiring. `docker compose up` reads all of
@@ -6,30 +10,35 @@ import { textOf, type Files } from '../../contract/files.ts'
  */
 export interface ComposeFiles {
   base: string
+  /** The base, and the project's other files that Compose merges with it. */
+  own: string[]
   wiring: string
+  /** The Compose file that the lab assumes for a project without one. */
+  added: Record<string, string>
   settings: Record<string, string>
 }
 
-const NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml']
-const OVERRIDES = [
-  'compose.override.yml',
-  'compose.override.yaml',
-  'docker-compose.override.yml',
-  'docker-compose.override.yaml',
-]
+const WIRING = 'compose.faultline.yaml'
 
-/** Compose reads one override by itself. If the project has its own, `.env` adds ours as a third file. */
+/** Compose finds one file and one override in the project's root by itself. Otherwise, `.env` names all files. */
 export function composeFilesOf(files: Files): ComposeFiles {
-  const base = NAMES.find((name) => name in files) ?? 'compose.yaml'
-  const own = OVERRIDES.find((name) => name in files)
-  if (own === undefined) return { base, wiring: 'compose.override.yaml', settings: {} }
-  const wiring = 'compose.faultline.yaml'
-  const before = textOf(files, '.env') ?? ''
-  return {
-    base,
-    wiring,
-    settings: {
-      '.env': `${before}${before === '' || before.endsWith('\n') ? '' : '\n'}COMPOSE_PATH_SEPARATOR=:\nCOMPOSE_FILE=${base}:${own}:${wiring}\n`,
-    },
-  }
+  const found = composeFileIn(files)
+  const base = found ?? 'compose.yaml'
+  const assumed = found === null ? defaultComposeFor(files, '') : null
+  const added = assumed === null ? {} : { [base]: assumed.compose }
+  const before = withoutSettings(textOf(files, '.env') ?? '')
+  const variables = readDotEnv({ '.env': before }, '', problemsIn(''))
+  const own = filesBeside(files, base, folderOf(base), variables, problemsIn(base))
+  if (own.length === 1 && folderOf(base) === '' && !variables['COMPOSE_FILE'])
+    return { base, own, wiring: 'compose.override.yaml', added, settings: {} }
+  const lines = `COMPOSE_PATH_SEPARATOR=:\nCOMPOSE_FILE=${[...own, WIRING].join(':')}\n`
+  return { base, own, wiring: WIRING, added, settings: { '.env': withLines(before, lines) } }
 }
+
+/** Appends lines to a text whose last line may be unfinished. */
+export const withLines = (text: string, lines: string): string =>
+  `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${lines}`
+
+/** Removes from the text of `.env` the lines that an export has added. */
+export const withoutSettings = (text: string): string =>
+  text.replaceAll(/^COMPOSE_PATH_SEPARATOR=:\r?\nCOMPOSE_FILE=.*:compose\.faultline\.yaml(\r?\n|$)/gm, '')

@@ -101,13 +101,19 @@ function overrideOf(
   addressIn: (network: string) => string,
   clientPorts: number[],
 ): string {
+  // Compose resolves the paths of all its files from the folder of the first.
+  const root =
+    base
+      .replace(/[^/]+$/, '')
+      .replaceAll(/[^/]+/g, '..')
+      .slice(0, -1) || '.'
   const document = new Document({
     services: {
       ...Object.fromEntries(
         containers.map(({ key, process, service, network }) => [
           key,
           {
-            ...(key === service.name ? {} : { extends: { file: base, service: service.name } }),
+            ...(key === service.name ? {} : { extends: { file: base.split('/').at(-1), service: service.name } }),
             ...(service.replicas > 1 ? { deploy: { replicas: 1 } } : {}),
             networks: { [network]: { aliases: [itself(process)] } },
             ...(serverOf(service) === undefined
@@ -117,7 +123,7 @@ function overrideOf(
                   ...(lacksProbe(service, files)
                     ? { healthcheck: { test: ['CMD', 'python', '-c', probeOf(service)] } }
                     : {}),
-                  ...(isBarePython(service) ? { image: RESET, build: '.' } : {}),
+                  ...(isBarePython(service) ? { image: RESET, build: root } : {}),
                 }
               : {}),
           },
@@ -126,7 +132,7 @@ function overrideOf(
       toxiproxy: {
         image: 'ghcr.io/shopify/toxiproxy:2.12.0',
         command: ['-host=0.0.0.0', '-config=/faultline/toxiproxy.json'],
-        volumes: ['./faultline:/faultline:ro'],
+        volumes: [`${root}/faultline:/faultline:ro`],
         ports: [API, ...clientPorts].map((port) => `127.0.0.1:${port}:${port}`),
         networks: {
           between: {},
@@ -149,7 +155,7 @@ function overrideOf(
       tap: {
         image: 'python:3.14-slim',
         command: ['python', '-u', '/faultline/tap.py', '/faultline/tap.json'],
-        volumes: ['./faultline:/faultline:ro'],
+        volumes: [`${root}/faultline:/faultline:ro`],
         ports: [`127.0.0.1:${TAP_CONTROL}:${TAP_CONTROL}`],
         networks: ['between', ...networks],
       },

@@ -3,6 +3,7 @@ import { asContainer } from '../functions/cloud-function.ts'
 import { composeFilesOf } from './compose-files.ts'
 import { imageOf, pinsIn } from './dockerfile.ts'
 import type { Exported } from './exported.ts'
+import { MANIFEST, manifestOf } from './manifest.ts'
 import { wire } from './override.ts'
 import { readmeOf } from './readme.ts'
 
@@ -17,7 +18,7 @@ export interface Kit {
 
 /** The name of the file with instructions. It does not replace the project's own README. */
 export const readmeName = (files: Exported['files']): string =>
-  files['README.md'] === undefined ? 'README.md' : 'FAULTLINE.md'
+  Object.keys(files).some((path) => /^readme(\.\w+)?$/i.test(path)) ? 'FAULTLINE.md' : 'README.md'
 
 /**
  * Exports a lab as a project for the learner's own machine, with `docker compose up` on the real images and `pytest
@@ -36,9 +37,10 @@ export function exportProject(given: Exported, kit: Kit): Files {
     imageOf(context, services!, exported.files, pins),
   )
   const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
-  return {
+  const generated: Record<string, string> = {
     ...(Object.assign({}, ...images) as Record<string, string>),
     ...Object.fromEntries(Object.entries(kit.plugin).map(([name, text]) => [`faultline/${name}`, text])),
+    ...compose.added,
     [compose.wiring]: override,
     'faultline/toxiproxy.json': json(wiring.toxiproxy),
     'faultline/tap.json': json(wiring.tap),
@@ -47,8 +49,13 @@ export function exportProject(given: Exported, kit: Kit): Files {
     'pytest.ini': '[pytest]\npythonpath = .\naddopts = -p faultline.plugin\n',
     '.dockerignore': 'checks\nfaultline\n**/__pycache__\n',
     [readmeName(exported.files)]: readmeOf(exported, pins, compose),
+  }
+  // The learner's own files stay as they are.
+  const added = Object.fromEntries(Object.entries(generated).filter(([path]) => !Object.hasOwn(exported.files, path)))
+  return {
+    ...added,
+    [MANIFEST]: json(manifestOf(exported.title, added)),
     ...exported.checks,
-    // The learner's own files stay as they are.
     ...exported.files,
     ...compose.settings,
   }

@@ -3,7 +3,7 @@ import type { Exported } from './exported.ts'
 
 /** Explains how to run the project, and how it differs from the simulated lab. */
 export function readmeOf(
-  { title, lab, faults, checks, hasWorld }: Pick<Exported, 'title' | 'lab' | 'faults' | 'checks' | 'hasWorld'>,
+  { title, files, lab, faults, checks, hasWorld }: Exported,
   pins: ReadonlyMap<string, string>,
   compose: ComposeFiles,
 ): string {
@@ -18,52 +18,43 @@ export function readmeOf(
     .filter(({ broker }) => broker === undefined)
     .flatMap(({ name, published }) => published.map(({ host }) => `- ${name}: http://localhost:${host}`))
   const first = faults[0]
-  return `# ${title}
-
-The services of the lab, on real images. You need Docker with Compose 2.24 or later${Object.keys(checks).length === 0 ? '' : '; for the checks, Python 3.10 or later'}.
-
-\`\`\`sh
-docker compose up --build --detach
-\`\`\`
-
-${addresses.join('\n')}
-
-Between the services stand [toxiproxy](https://github.com/Shopify/toxiproxy), which spoils the network, and a tap, which sees it
-(\`${compose.wiring}\`, \`faultline/\`). Without them: \`docker compose -f ${compose.base} up\`.
-${
-  first === undefined
-    ? ''
-    : `
-## The lesson's faults
+  const hasChecks = Object.keys(checks).length > 0
+  // The project's own pytest.ini does not load the plugin.
+  const pytest = Object.hasOwn(files, 'pytest.ini') ? 'python -m pytest -p faultline.plugin' : 'pytest'
+  const faultsSection = (name: string): string => `## Saved faults
 
 \`\`\`sh
 python -m faultline list
-python -m faultline arm ${JSON.stringify(first.name)}
+python -m faultline arm ${JSON.stringify(name)}
 python -m faultline clear
-\`\`\`
-`
-}${
-    Object.keys(checks).length === 0
-      ? ''
-      : `
-## The checks
+\`\`\``
+  const checksSection = `## Checks
 
 \`\`\`sh
 pip install ${['pytest', ...clients.map((name) => `${name}==${pins.get(name)}`)].join(' ')}
-pytest checks
+${pytest} checks
 \`\`\`
 
-They are those of the simulated lab, here against the real services, so they take real time; each begins with containers
-and volumes made anew. What needs virtual time or a
-fault that only a simulated network has (lost packets, clocks, a crash at an exact step) is skipped, with its reason. \`FAULTLINE_LONGEST=600 pytest checks\` lets
-a check wait up to 600 seconds. Through toxiproxy a connection is always made at once; where the service behind it is gone, it is closed
-again instead of refused.
-`
-  }${
-    hasWorld
-      ? `
-The lesson's outside world (hosts on the internet that it answers for) is not part of this project: such requests go to the real internet.
-`
-      : ''
-  }`
+These are the checks of the simulated lab. Here they run against the real services, so they take real time, and each
+starts with new containers and volumes. A check is skipped, with the reason, if it needs virtual time or a fault that
+only the simulation has, such as lost packets, clock skew or a crash at an exact step. Set \`FAULTLINE_LONGEST=600\` to
+let a check wait up to 600 seconds. Toxiproxy accepts every connection, so a service that is down closes the connection
+instead of refusing it.`
+  const sections = [
+    `# ${title}
+
+This project runs on your own machine. You need Docker with Compose 2.24 or later${hasChecks ? ', and Python 3.10 or later for the checks' : ''}.
+
+\`\`\`sh
+docker compose up --build --detach
+\`\`\``,
+    addresses.join('\n'),
+    `Traffic between the services passes through [toxiproxy](https://github.com/Shopify/toxiproxy), which injects network
+faults, and a tap, which records it (\`${compose.wiring}\`, \`faultline/\`). To run the services without them:
+\`docker compose ${compose.own.map((file) => `-f ${file}`).join(' ')} up\`.`,
+    hasWorld && 'The simulated outside world is not included: requests to internet hosts go to the real internet.',
+    first !== undefined && faultsSection(first.name),
+    hasChecks && checksSection,
+  ]
+  return `${sections.filter(Boolean).join('\n\n')}\n`
 }

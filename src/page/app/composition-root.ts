@@ -139,6 +139,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
         ports,
         host === null ? runtime : lazyRuntime(() => ownRuntime(null)),
       ),
+    importProject: async (source, watcher) => (await import('./import/in-page.ts')).importInPage(source, watcher),
     versions,
     tabs: openTabChannel(owner),
     platform: platform?.store,

@@ -1,5 +1,8 @@
 import type { Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
+import { composeFileIn } from '../../lab/compose/compose-files.ts'
+import { defaultComposeFor } from '../../lab/compose/default-compose.ts'
+import { templateIn } from '../../lab/sam/lab.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { exportProject, type Kit } from '../../lab/export/project.ts'
 import lock from '../../../python/requirements.lock?raw'
@@ -17,12 +20,15 @@ const kit: Kit = {
 }
 
 /**
- * Turns a lesson's workspace into a project for the learner's own machine. If the lab cannot be read, returns the files
- * as they are.
+ * [PG13] Turns a workspace into a project for the learner's own machine. If it has no lab that Docker could run, returns
+ * the files and the checks as they are.
  */
-export function projectOf(lesson: Lesson, files: Files, hasWorld: boolean): Files {
-  const { lab } = readLab(files)
-  return lab === null
-    ? { ...files }
-    : exportProject({ title: lesson.title, files, lab, checks: lesson.checks, faults: lesson.faults, hasWorld }, kit)
+export function projectOf({ title, checks, faults }: Lesson, files: Files, hasWorld: boolean): Files {
+  // Compose ignores the functions of a SAM template, so they cannot be wired.
+  const template = templateIn(files, 'root')
+  const { lab } = readLab(Object.fromEntries(Object.entries(files).filter(([path]) => path !== template)))
+  const isForCompose = composeFileIn(files) !== null || (template === null && defaultComposeFor(files, '') !== null)
+  return lab === null || !isForCompose
+    ? { ...checks, ...files }
+    : exportProject({ title, files, lab, checks, faults, hasWorld }, kit)
 }

@@ -22,6 +22,7 @@ import type {
   WorldCommand,
 } from './contract.ts'
 import type { PlatformStore } from './learning-platform.ts'
+import type { ImportProject } from './playground/import.ts'
 import type { ProjectStorage } from './playground/types.ts'
 import type { SelfTest } from './self-test.ts'
 import type { Place } from './runtime-choice.ts'
@@ -90,6 +91,8 @@ export interface StorePorts {
   scaffold?(): Promise<Scaffold>
   /** Makes a new test of this browser and this site. Loaded when first used. */
   selfTest?(): Promise<SelfTest>
+  /** Reads a project from a zip, a folder or GitHub. Loaded when first used. */
+  importProject?: ImportProject
   /** What the site was built from. */
   versions?: SiteVersions | undefined
   timers: Timers

@@ -71,6 +71,7 @@ export interface AppStores {
   /** Writes the files of templates and of "Add". Loaded when first used. */
   scaffold(): Promise<Scaffold>
   selfTest: StorePorts['selfTest']
+  importProject: StorePorts['importProject']
   /** Renders a README as safe HTML, in sections. */
   renderReadme(text: string): Promise<ProseSection[]>
   /** The lab that the host runs from its own folder; null where the page has no host. */
@@ -167,6 +168,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     projects,
     scaffold: ports.scaffold ?? (() => Promise.reject(new Error('This page has no templates.'))),
     selfTest: ports.selfTest,
+    importProject: ports.importProject,
     renderReadme: ports.renderReadme,
     openProject: (id) =>
       whenClosed(async () =>

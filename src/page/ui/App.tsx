@@ -23,6 +23,7 @@ const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
 const AccessibilityPage = lazy(() => import('./pages/AccessibilityPage.tsx'))
 const SelfTestPage = lazy(() => import('./self-test/SelfTestPage.tsx'))
 const PlaygroundHome = lazy(() => import('./playground/PlaygroundHome.tsx'))
+const GitHubLink = lazy(() => import('./playground/import/GitHubLink.tsx'))
 const ProjectLoader = lazy(() => import('./playground/ProjectLoader.tsx'))
 const SittingLoader = lazy(async () => ({ default: (await import('./sitting/SittingLoader.tsx')).SittingLoader }))
 const PlatformBar = lazy(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
@@ -94,6 +95,13 @@ function Pages() {
         <Suspense>
           <PlaygroundHome />
         </Suspense>
+      </Route>
+      <Route path="/playground/github/*">
+        {(params) => (
+          <Suspense>
+            <GitHubLink key={params['*']} path={params['*']} />
+          </Suspense>
+        )}
       </Route>
       <Route path="/playground/:id">
         {({ id }) => (

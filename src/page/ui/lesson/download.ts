@@ -1,12 +1,39 @@
-import { zipSync } from 'fflate'
-import { bytesOf } from '../../../contract/files.ts'
+import { zipSync, type Zippable } from 'fflate'
+import { bytesOf, type Files } from '../../../contract/files.ts'
+import { messageOf } from '../../../lib/error-message.ts'
 import type { LessonStores } from '../../stores/index.ts'
-import { saveAs } from '../design/index.ts'
+import { saveAs, toast } from '../design/index.ts'
 
-/** Saves the lesson as a zip, with a project that runs on the learner's own machine. */
-export async function downloadProject({ lesson, project }: LessonStores): Promise<void> {
-  const name = lesson.id.split('/').at(-1) ?? 'lab'
-  const files = await project()
-  const entries = Object.fromEntries(Object.entries(files).map(([path, file]) => [`${name}/${path}`, bytesOf(file)]))
-  saveAs(`${name}.zip`, zipSync(entries), 'application/zip')
+const UNIX = 3
+
+/** [PG13] Saves the workspace as a zip, with a project that runs on the learner's own machine. */
+export async function downloadProject({ lesson, playground, project }: LessonStores): Promise<void> {
+  const title = playground?.card.getState().name
+  const name = title === undefined ? (lesson.id.split('/').at(-1) ?? 'lab') : slugOf(title)
+  try {
+    const files = await project()
+    saveAs(`${name}.zip`, zipOf(files, /[a-z\d]/i.test(name) ? name : 'project'), 'application/zip')
+    if (!Object.hasOwn(files, 'faultline/lab.json')) toast(withoutDocker(files), 'degraded')
+  } catch (error) {
+    toast(`The project could not be downloaded. ${messageOf(error)}`, 'failed')
+  }
+}
+
+const slugOf = (title: string): string => (title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['project']).join('-')
+
+const withoutDocker = (files: Files): string =>
+  Object.keys(files).some((path) => /^template\.(ya?ml|json)$/.test(path)) &&
+  !Object.keys(files).some((path) => /compose\.ya?ml$/.test(path))
+    ? 'Downloaded. This project has no Compose file: run it with “sam build && sam local start-api”.'
+    : 'Downloaded as it is. To get the files for Docker as well, fix the problems that stop the lab from starting.'
+
+/** Compose names its project after `folder`, which therefore needs a Latin letter or a digit. */
+function zipOf(files: Files, folder: string): Uint8Array<ArrayBuffer> {
+  const entries: Zippable = {}
+  for (const [path, file] of Object.entries(files)) {
+    // A project keeps no file modes, but Docker can only start a script that is executable.
+    const mode = typeof file === 'string' && file.startsWith('#!') ? 0o100755 : 0o100644
+    entries[`${folder}/${path}`] = [bytesOf(file), { os: UNIX, attrs: mode << 16 }]
+  }
+  return zipSync(entries) as Uint8Array<ArrayBuffer>
 }

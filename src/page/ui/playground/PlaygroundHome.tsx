@@ -1,6 +1,7 @@
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Toasts } from '../design/index.ts'
 import { useTitle } from '../use-title.ts'
+import { ImportSection } from './import/ImportSection.tsx'
 import { ProjectList } from './ProjectList.tsx'
 import { Templates } from './Templates.tsx'
 import styles from './PlaygroundHome.module.css'
@@ -23,6 +24,7 @@ export default function PlaygroundHome() {
           </section>
           <div className={styles.side}>
             <ProjectList />
+            <ImportSection />
           </div>
         </div>
       </main>

@@ -1,0 +1,9 @@
+import type { ImportProject } from '../../stores/playground/import.ts'
+import { importProject } from './import-project.ts'
+
+export const importInPage: ImportProject = (source, watcher) =>
+  importProject(source, watcher, {
+    fetch: (url, init) => fetch(url, init),
+    now: () => Date.now(),
+    language: navigator.language,
+  })

@@ -1,0 +1,84 @@
+import { textIn } from '../../../contract/files.ts'
+import { describesFunctions } from '../../../contract/lab.ts'
+import { COMPOSE_FILES } from '../../../lab/compose/compose-files.ts'
+import { folderOf, resolvePath } from '../../../lab/paths.ts'
+import { TEMPLATES } from '../../../lab/sam/names.ts'
+import type { ImportWatcher } from '../../stores/playground/import.ts'
+import { isBelow, nameOf, relativeTo, type Entry } from './listing.ts'
+import { foldersAbove } from './sift.ts'
+
+export interface Root {
+  /** The folder that becomes the project. */
+  folder: string
+  /** The innermost folder that holds everything the learner asked for. */
+  top: string
+  /** The folder that the learner chose when asked. */
+  chosen?: string
+  /** The Compose file that led to this folder. */
+  compose?: string
+}
+
+/** Files from which a folder without a Compose file gets its one service (src/lab/compose/default-compose.ts). */
+const PROGRAM = /(^|\/)([Dd]ockerfile|(app\/)?(main|app|api)\.py)$/
+/** Only so many files named like a SAM template are read, and only small ones, to see whether they are one. */
+const MOST_TEMPLATES = 20
+const LARGEST_YAML = 1024 * 1024
+
+/** [PG11] Finds the folder that holds the lab, at or below `start`. If there is more than one, the learner chooses. */
+export async function findRoot(all: readonly Entry[], start: string, watcher: ImportWatcher): Promise<Root> {
+  const entries = all.filter(({ path }) => isBelow(start, path))
+  const top = innermost(entries, start)
+  const read = async (entry: Entry): Promise<string> =>
+    entry.size > LARGEST_YAML ? '' : (textIn(await entry.read(watcher.signal)) ?? '')
+  const composeIn = (folder: string): Entry | undefined =>
+    COMPOSE_FILES.flatMap((name) => entries.find(({ path }) => path === resolvePath(folder, name)) ?? [])[0]
+  const rootOf = async (folder: string): Promise<Root> => {
+    const compose = composeIn(folder)
+    if (compose === undefined) return { folder, top }
+    // A Compose file in docker/ or deploy/ builds the code beside that folder.
+    const above = foldersAbove(compose.path)
+    return { folder: above[Math.min(levelsUp(await read(compose)), above.length - 1)]!, top, compose: compose.path }
+  }
+  if (composeIn(top)) return rootOf(top)
+
+  // A Compose file in .devcontainer or .github describes tools, not the project.
+  const visible = entries.filter(({ path }) => !/(^|\/)\./.test(relativeTo(top, path)))
+  const named = (names: readonly string[]): Entry[] => visible.filter(({ path }) => names.includes(nameOf(path)))
+  const files = named(COMPOSE_FILES)
+  for (const template of named(TEMPLATES).slice(0, MOST_TEMPLATES))
+    if (describesFunctions(await read(template))) files.push(template)
+  const labs = [...new Set(files.map(({ path }) => folderOf(path)))].sort()
+  if (labs.includes(top)) return { folder: top, top }
+
+  const programs = new Set(visible.flatMap(({ path }) => (PROGRAM.test(path) ? [path.replace(PROGRAM, '')] : [])))
+  if (labs.length === 1) {
+    const root = await rootOf(labs[0]!)
+    if (!programs.has(top) || root.folder.length <= top.length) return root
+  }
+  const outermost = [...programs].filter((folder) => !foldersAbove(folder).some((above) => programs.has(above)))
+  const folders = labs.length > 0 ? labs : outermost.filter((folder) => folder.length > top.length).sort()
+  const answer = folders.length === 0 ? null : await watcher.choose(folders.map((folder) => relativeTo(top, folder)))
+  if (answer === null) return { folder: top, top }
+  const chosen = resolvePath(top, answer)!
+  return { ...(await rootOf(chosen)), chosen }
+}
+
+/** Descends while a folder holds nothing but one folder. A Python package keeps its own folder, to stay importable. */
+function innermost(entries: readonly Entry[], folder: string): string {
+  const [name, ...below] = relativeTo(folder, entries[0]?.path ?? '').split('/')
+  if (below.length === 0) return folder
+  const inner = resolvePath(folder, name!)!
+  const isLab = entries.some(({ path }) => folderOf(path) === inner && COMPOSE_FILES.includes(nameOf(path)))
+  const isPackage = !isLab && entries.some(({ path }) => path === `${inner}/__init__.py`)
+  return !isPackage && entries.every(({ path }) => isBelow(inner, path)) ? innermost(entries, inner) : folder
+}
+
+/** How many folders above its own a Compose file reaches with a path such as ../api. */
+function levelsUp(compose: string): number {
+  const paths = compose
+    .replaceAll(/(^|\s)#.*/g, '')
+    .matchAll(
+      /(?:\b(?:build|context|env_file|file|source|path):|^\s*-)[ \t]+["'[]*(?:\.\/)?(\.\.(?:\/\.\.)*)(?![^\s/"':,\]}])/gm,
+    )
+  return [...paths].reduce((most, [, dots]) => Math.max(most, dots!.split('/').length), 0)
+}
