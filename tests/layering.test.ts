@@ -30,6 +30,7 @@ const MAY_IMPORT: Record<string, string[] | 'all of src'> = {
   'views/cost': ['views/reducers'],
   'checks/grade': ['checks/chaos', 'views/cost', 'lab'],
   'checks/explore': ['kernel'],
+  'checks/scenario': ['checks/explore', 'course/lesson', 'lab'],
   'checks/chaos': ['lab'],
   'course/lesson': ['lab', 'course/sitting'],
   'course/sitting': [],

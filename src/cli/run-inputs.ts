@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import type { HttpRequest, TimedCommand } from '../contract/commands.ts'
+import type { TimedCommand } from '../contract/commands.ts'
 import { faultSpecSchema } from '../contract/faults.ts'
 import { issueText } from '../contract/schema-error-text.ts'
 import { messageOf } from '../lib/error-message.ts'
@@ -7,51 +7,29 @@ import { SECOND, type Ns } from '../lib/time.ts'
 import { scheduleSchema, type Schedule } from '../checks/explore/schedule.ts'
 import { readFault as readSpec } from '../checks/grade/faults.ts'
 import { CheckMistake } from '../checks/grade/protocol.ts'
-import { durationMs, IS_TOO_LONG, MAX_MS } from '../lab/duration.ts'
+import { parseMoment, parseRequest, type WrittenRequest } from '../checks/scenario/written-request.ts'
+import { durationMs } from '../lab/duration.ts'
 import { parseYaml, plainValue } from '../lab/yaml/parse.ts'
 import { UsageError } from './errors.ts'
 
 /** The time of requests that have none. By then, the services have started. */
 const DEFAULT_AT = SECOND
 
-const REQUEST = /^(?<method>[A-Za-z]+)\s+(?<url>\S+)(?:\s+(?<rest>.*))?$/s
 /** The types of faults that can wait for an event. */
 const STRIKING = faultSpecSchema.def.options
   .filter((option) => 'at' in option.def.shape)
   .map((option) => option.def.shape.type.def.values[0] as string)
 
-const FORM = 'METHOD URL [BODY] [@MOMENT], for example "GET http://orders:8001/orders @2s"'
-
-export interface WrittenRequest {
-  request: Pick<HttpRequest, 'method' | 'url' | 'headers' | 'body'>
-  at: number | null
-}
-
-/** Parses "POST http://orders:8001/orders {...} @2s": a request, and its time (ns) if it has one. */
-export function readRequest(text: string, what: string): WrittenRequest {
-  const match = REQUEST.exec(text.trim())?.groups
-  if (!match?.['url']?.includes('://')) throw new UsageError(`${what}: expected ${FORM}`)
-  const { body, at } = splitMoment(match['rest'] ?? '')
-  const moment = /^@\S*$|\s(@\d[\w.]*)$/.exec(body)
-  if (moment)
-    throw new UsageError(
-      `${what}: "${moment[1] ?? moment[0]}" is not a moment of virtual time; write @2s, @500ms or @1h30m`,
-    )
-  const headers: [string, string][] = /^\s*[[{]/.test(body) ? [['content-type', 'application/json']] : []
-  return {
-    request: { method: match['method']!.toUpperCase(), url: match['url'], headers, body },
-    at: at === null ? null : momentOf(at, what),
+/** Parses the value of an option with a parser whose errors are the user's mistakes. */
+function asUsage<T>(parse: () => T): T {
+  try {
+    return parse()
+  } catch (error) {
+    throw new UsageError(messageOf(error))
   }
 }
 
-/** Splits off the time after the last @, if it is one. A body may contain other @. */
-function splitMoment(rest: string): { body: string; at: string | null } {
-  const sign = rest.lastIndexOf('@')
-  const at = rest.slice(sign + 1)
-  // A number followed by letters was meant as a time, even if the unit does not exist. A bare 0 was not.
-  const isMoment = sign >= 0 && at.trim() !== '0' && (durationMs(at) !== null || /^[\d.]+[a-z]+$/.test(at))
-  return isMoment ? { body: rest.slice(0, sign).trimEnd(), at } : { body: rest, at: null }
-}
+export const readRequest = (text: string, what: string): WrittenRequest => asUsage(() => parseRequest(text, what))
 
 /**
  * Returns the requests and faults of the options in order of time. Each must come before `until`, the end of the run.
@@ -188,10 +166,5 @@ function faultOf(spec: Record<string, unknown>, scope: object, what: string): Re
   }
 }
 
-function momentOf(text: string | undefined, what: string): number {
-  if (text === undefined) return DEFAULT_AT
-  const ms = durationMs(text)
-  if (ms === null) throw new UsageError(`${what}: "${text}" is not a moment of virtual time; write 2s or 500ms`)
-  if (ms > MAX_MS) throw new UsageError(`${what}: "${text}" ${IS_TOO_LONG}`)
-  return Math.round(ms * 1e6)
-}
+const momentOf = (text: string | undefined, what: string): Ns =>
+  text === undefined ? DEFAULT_AT : asUsage(() => parseMoment(text, what))

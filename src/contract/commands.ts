@@ -8,7 +8,7 @@ import { socketActSchema } from './sockets.ts'
  * The commands that a run accepts. Each is applied between two steps and logged with its virtual time and step, so an
  * interactive session replays exactly (SPEC L1).
  */
-const httpRequestSchema = z.object({
+export const httpRequestSchema = z.object({
   /** Chosen by the sender. The events of the exchange carry it. */
   id: z.string(),
   method: z.string(),

@@ -23,6 +23,7 @@ import {
   type BisectRequest,
   type PointOfNoReturn,
 } from './point-of-no-return.ts'
+import { swarmNewsSchema, swarmRequestSchema, type SwarmNews, type SwarmRequest } from './swarm.ts'
 import type { OutsideWorld } from './world.ts'
 
 const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array)
@@ -51,6 +52,11 @@ export interface SandboxRuntime {
    * it was cancelled.
    */
   bisect(request: BisectRequest, listener: BisectListener, world?: OutsideWorld): Promise<PointOfNoReturn | null>
+  /**
+   * Injects random faults into a lab and reports what breaks (SPEC PG19). Resolves when the task is done or cancelled.
+   * Missing if the runtime cannot do this.
+   */
+  swarm?(request: SwarmRequest, listener: SwarmListener, world?: OutsideWorld): Promise<void>
   exec(request: ExecRequest, onOutput: (stream: 'stdout' | 'stderr', text: string) => void): Promise<ExecResult>
   dispose(): void
 }
@@ -194,6 +200,12 @@ export interface BisectListener {
   signal?: AbortSignal
 }
 
+export interface SwarmListener {
+  news(news: SwarmNews): void
+  /** Cancels the task. */
+  signal?: AbortSignal
+}
+
 export interface ExecRequest {
   argv: string[]
   files: Files
@@ -264,7 +276,8 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
   /** The answer to `next`: the index of a collected check, or null if none is left for this engine. */
   z.object({ type: z.literal('next'), runId: z.string(), place: z.nullable(z.int()) }),
   z.extend(bisectRequestSchema, { type: z.literal('bisect'), runId: z.string(), hasWorld: z.boolean() }),
-  /** Cancels a `bisect`. */
+  z.extend(swarmRequestSchema, { type: z.literal('swarm'), runId: z.string(), hasWorld: z.boolean() }),
+  /** Cancels a `bisect` or a `swarm`. */
   z.object({ type: z.literal('cancel'), runId: z.string() }),
   z.object({
     type: z.literal('exec'),
@@ -343,6 +356,9 @@ export const engineMessageSchema = z.discriminatedUnion('type', [
   }),
   z.object({ type: z.literal('tried'), runId: z.string(), runs: z.int() }),
   z.object({ type: z.literal('bisected'), runId: z.string(), found: z.nullable(pointOfNoReturnSchema) }),
+  /** The answers to `swarm`: its news, and then its end. */
+  z.object({ type: z.literal('swarming'), runId: z.string(), news: swarmNewsSchema }),
+  z.object({ type: z.literal('swarmed'), runId: z.string() }),
   z.object({ type: z.literal('output'), runId: z.string(), stream: z.enum(['stdout', 'stderr']), text: z.string() }),
   z.object({ type: z.literal('exited'), runId: z.string(), code: z.number(), detail: z.string() }),
   z.object({ type: z.literal('pong'), runId: z.string(), nonce: z.number() }),

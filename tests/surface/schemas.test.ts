@@ -27,7 +27,7 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
     manifest: ['src/lab/export/manifest.ts', 'manifestSchema'],
     manifestPath: ['src/lab/export/manifest.ts', 'MANIFEST'],
   },
-  scenario: { scenario: ['src/cli/search/scenario.ts', 'scenarioSchema'] },
+  scenario: { scenario: ['src/checks/scenario/scenario-file.ts', 'scenarioSchema'] },
   'local-storage': {
     journal: ['src/page/stores/persist/local.ts', 'journalledSchema'],
     folderJournal: ['src/page/stores/persist/local.ts', 'unwrittenSchema'],

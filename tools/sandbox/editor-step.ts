@@ -27,12 +27,22 @@ const STAND_INS = { bcrypt: 'bcrypts.py', greenlet: 'greenlets.py', uvloop: 'uvl
 /** Those of which the stand-ins are no modules of their own, so they have stubs. */
 const STUBS = path.join(ROOT, 'tools/sandbox/stubs')
 const standIn = (name: string): string => path.join(ROOT, 'python', 'faultline', 'packages', name)
+/** The `lab` fixture, which a check can name as the type of its argument. */
+const LAB = path.join(ROOT, 'python', 'faultline', 'lab')
+const labModules = (): string[] => listFiles(LAB).filter((name) => name.endsWith('.py'))
 
 export function editorStep(): Step {
   const own = ['editor-step.ts', 'pyright.ts', 'trim.ts'].map((name) => path.join(ROOT, 'tools/sandbox', name))
   return {
     name: 'Python for the editor',
-    inputs: [LOCK, ...own, ...Object.values(STAND_INS).map(standIn)].map(sha256File).concat(hashFolder(STUBS)),
+    inputs: [
+      LOCK,
+      ...own,
+      ...Object.values(STAND_INS).map(standIn),
+      ...labModules().map((name) => path.join(LAB, name)),
+    ]
+      .map(sha256File)
+      .concat(hashFolder(STUBS)),
     outputs: ['pyright.js', 'ruff.js', 'ruff_wasm_bg.wasm', 'sources.zip', 'manifest.json', 'LICENSES.txt'].map(out),
     run(progress) {
       const ruff = fetchNpmPackage(RUFF)
@@ -101,6 +111,8 @@ function sourcesOf(wheels: readonly LockedWheel[], typeshed: Readonly<Record<str
   for (const [module, file] of Object.entries(STAND_INS))
     add(`site-packages/${module}.py`, fs.readFileSync(standIn(file)))
   for (const name of listFiles(STUBS)) add(`site-packages/${name}`, fs.readFileSync(path.join(STUBS, name)))
+  add('site-packages/faultline/__init__.py', new Uint8Array())
+  for (const name of labModules()) add(`site-packages/faultline/lab/${name}`, fs.readFileSync(path.join(LAB, name)))
   // FastAPI describes each parameter by a call of this class. As `Any`, it is not type-checked a thousand times after
   // each keystroke.
   add('site-packages/annotated_doc/__init__.pyi', strToU8('from typing import Any\n\nDoc: Any\n'))

@@ -259,7 +259,7 @@ export const SUITES: Suite[] = [
     files: ['tests/cli/hostile.test.ts', 'tests/runtime/node.test.ts'],
     dependsOn: [...LAB, 'src/cli/sandbox'],
   },
-  { name: 'swarms', files: ['tests/cli/swarm*.test.ts'], dependsOn: SEARCH },
+  { name: 'swarms', files: ['tests/cli/swarm*.test.ts', 'tests/runtime/swarm.test.ts'], dependsOn: SEARCH },
   {
     name: 'searches',
     files: [
@@ -279,6 +279,11 @@ export const SUITES: Suite[] = [
       'tests/browser/runtime.spec.ts',
     ],
     dependsOn: SEARCH,
+  },
+  {
+    name: 'browser-playground-breaks',
+    files: ['tests/browser/playground-breaks.spec.ts'],
+    dependsOn: [...SEARCH, ...PAGE],
   },
   { name: 'browser-swarms', files: ['tests/browser/swarm.spec.ts'], dependsOn: SEARCH },
   {

@@ -1,5 +1,6 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { isBroker, type Lab } from '../../contract/lab.ts'
+import type { ANOMALIES } from '../../contract/swarm.ts'
 import type { Violation } from './violation.ts'
 
 /**
@@ -7,7 +8,6 @@ import type { Violation } from './violation.ts'
  * brokers and the network saw, not what a program reports. Source:
  * https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md
  */
-export const ANOMALIES = ['lost-write', 'unobserved', 'non-monotonic', 'skip'] as const
 export type Anomaly = (typeof ANOMALIES)[number]
 
 type Produce = EventOf<'bus.produce'>

@@ -57,6 +57,16 @@ export function pastOf(world: World, lab: Lab, seq: number): string {
   return [...broken, ...excused].join()
 }
 
+/** Requests that got status 500, with which a server reports an exception that nothing has handled. */
+export function unhandled({ during }: Played): Violation[] {
+  return during
+    .filter((sent) => statusOf(sent) === 500)
+    .map(({ request, outcome }): Violation => {
+      const subject = wordsOf(request)
+      return { rule: 'unhandled', subject, message: `${subject} got 500 Internal Server Error`, seq: outcome!.seq }
+    })
+}
+
 /** The run itself ended: a livelock, or one of its bounds. */
 function stopped(world: World): Violation[] {
   return world.ended

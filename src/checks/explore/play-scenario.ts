@@ -2,7 +2,7 @@ import type { WorldCommand } from '../../contract/commands.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { World } from '../../kernel/index.ts'
 import { SentRequests, type Sent } from './sent-requests.ts'
-import { distinct, numbered, type Probe, type Scenario } from './scenario.ts'
+import { distinct, numbered, type PlannedRequest, type Probe, type Scenario } from './scenario.ts'
 
 /** The result of a scenario in one world. */
 export interface Played {
@@ -20,17 +20,18 @@ const MAX_AGAIN = 10
 
 /**
  * Runs a scenario from the moment at which the lab is ready: first the requests and the faults, then time to recover,
- * then the invariants and each request once more.
+ * then the invariants and each request once more. `requests` replaces those that are sent during the faults.
  */
 export async function play(
   world: World,
   scenario: Scenario,
   injected: { at: Ns; command: WorldCommand }[],
+  requests = scenario.requests,
 ): Promise<Played> {
   const from = world.now
   const answers = new SentRequests(world)
   const played: Played = { from, seq: world.log.events.length, during: [], after: [], probes: [] }
-  for (const act of inOrder(scenario, injected)) {
+  for (const act of inOrder(requests, injected)) {
     await world.runUntil(from + act.at)
     if ('command' in act) world.apply(act.command)
     else
@@ -70,6 +71,6 @@ export async function lastLook(
 }
 
 /** Sorts actions by time. Faults come first at the same moment, so that a request sent right then is affected. */
-function inOrder({ requests }: Scenario, injected: { at: Ns; command: WorldCommand }[]) {
+function inOrder(requests: PlannedRequest[], injected: { at: Ns; command: WorldCommand }[]) {
   return [...injected, ...requests].sort((a, b) => a.at - b.at)
 }

@@ -1,45 +1,18 @@
-import type { Anomaly } from './anomalies.ts'
-import type { HttpRequest } from '../../contract/commands.ts'
+import type { PlainRequest, PlannedRequest, Probe, Scenario } from '../../contract/swarm.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 
-/** The requests that are sent to a lab while it has faults, and what must hold at the end. Plain data. */
-export interface Scenario {
-  /** Requests of the client. Each is sent `at` ns after the lab is ready. */
-  requests: PlannedRequest[]
-  /** Have to hold at the end, whatever the faults were. */
-  invariants: Probe[]
-  /** Faults begin and end within this time (ns) after the lab is ready. */
-  length: Ns
-  /** The time to recover before the last requests and the invariants. */
-  recovery: Ns
-  /** Services that may crash; null means all of them. */
-  crash: string[] | null
-  /** The message anomalies (E8) that must not occur. */
-  anomalies?: readonly Anomaly[]
+export type { PlainRequest, PlannedRequest, Probe, Scenario }
+
+/** What applies where a scenario file says nothing. */
+export const DEFAULT_SCENARIO: Scenario = {
+  requests: [],
+  invariants: [],
+  length: 10 * SECOND,
+  recovery: 10 * SECOND,
+  crash: null,
 }
-
-export interface PlannedRequest {
-  at: Ns
-  request: PlainRequest
-}
-
-/** A request without the names that a run gives it. */
-export type PlainRequest = Pick<HttpRequest, 'method' | 'url' | 'headers' | 'body' | 'timeout'>
-
-/** A request and the answer that it has to get. */
-export interface Probe {
-  name: string
-  request: PlainRequest
-  /** 200 by default. */
-  status: number
-  /** The expected body as JSON, if given. */
-  json?: unknown
-  /** A regular expression that the body has to match, if given. */
-  body?: string
-}
-
-export const DEFAULT_LENGTH: Ns = 10 * SECOND
-export const DEFAULT_RECOVERY: Ns = 10 * SECOND
+/** The number of different requests to take from checks and other sources that nobody wrote for a swarm. */
+export const MAX_GATHERED = 20
 /** The interval between requests without a time of their own. */
 const EVERY: Ns = SECOND / 2
 

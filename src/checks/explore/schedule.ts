@@ -1,5 +1,6 @@
 import * as z from 'zod/mini'
 import { timedCommandSchema, type WorldCommand } from '../../contract/commands.ts'
+import type { Injected } from '../../contract/swarm.ts'
 import type { Ns } from '../../lib/time.ts'
 
 /**
@@ -17,10 +18,7 @@ export const scheduleSchema = z.object({
 })
 export type Schedule = z.infer<typeof scheduleSchema>
 
-/** One action on the lab, `at` ns after it was ready. A crash includes its restart. */
-export type Injected =
-  | { at: Ns; kind: 'fault'; id: string; command: Extract<WorldCommand, { type: 'arm' }> }
-  | { at: Ns; kind: 'crash'; id: string; process: string; restartAfter: Ns }
+export type { Injected }
 
 /** The commands for a schedule's faults, in order of time. Faults that are still armed at `end` are cleared then. */
 export function commandsOf(injected: Injected[], end: Ns): { at: Ns; command: WorldCommand }[] {

@@ -3,11 +3,11 @@ import type { Lab } from '../../contract/lab.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import { signatureOf, type Violation } from './violation.ts'
 import { drawSchedule, lasts, shorter, type Targets } from './random-faults.ts'
-import { play } from './play-scenario.ts'
+import { play, type Played } from './play-scenario.ts'
 import { commandsOf, type Injected, type Schedule } from './schedule.ts'
-import type { Scenario } from './scenario.ts'
+import type { PlannedRequest, Scenario } from './scenario.ts'
 import { leaveOut, makeSmaller } from './shrink.ts'
-import { findViolations, recordBaseline, type Baseline } from './baseline.ts'
+import { findViolations, recordBaseline, unhandled, type Baseline } from './baseline.ts'
 
 /** How many seeds in a row share one boot of the lab. The world's own seed is the first of them. */
 export const SEEDS_A_BOOT = 20
@@ -16,7 +16,7 @@ export const worldSeedOf = (seed: number): number => Math.floor(seed / SEEDS_A_B
 /** The maximum number of runs in search of a failing seed's shortest schedule. */
 const MAX_REPLAYS = 60
 
-interface SwarmDeps {
+export interface SwarmDeps {
   lab: Lab
   scenario: Scenario
   /** Returns a started lab, or the reason why it did not start. The world is new, and nothing else uses it. */
@@ -76,6 +76,21 @@ export class Swarm {
     return short.toSorted((a, b) => a.at - b.at || lasts(a) - lasts(b))
   }
 
+  /** What is wrong with this seed's lab without any fault. */
+  async withoutFaults(seed: number): Promise<Violation[]> {
+    const booted = await this.#prepare(seed)
+    return booted.problem === null ? booted.baselineViolations : notStarted(seed, booted).broken
+  }
+
+  /** Runs a seed's lab with these faults and requests, and returns what is wrong with this very run. */
+  async attempt(seed: number, injected: Injected[], requests: PlannedRequest[]): Promise<Violation[]> {
+    const booted = await this.#prepare(seed)
+    if (booted.problem !== null) return notStarted(seed, booted).broken
+    await this.#putBack(booted)
+    const { scenario } = this.#deps
+    return this.#judge(booted, await play(booted.world, scenario, commandsOf(injected, scenario.length), requests))
+  }
+
   /** The whole log of a seed with these faults, and the schedule with which `faultline run --schedule` replays it. */
   async replay(
     seed: number,
@@ -97,19 +112,25 @@ export class Swarm {
   }
 
   async #play(booted: Booted, seed: number, injected: Injected[], anew: boolean): Promise<SeedRun> {
-    const { scenario, lab } = this.#deps
+    const { scenario } = this.#deps
     if (!anew) await this.#putBack(booted)
-    const { world, baseline, baselineViolations } = booted
+    const { world, baselineViolations } = booted
     const played = await play(world, scenario, commandsOf(injected, scenario.length))
     // Violations that also occur without faults are not caused by any fault.
     const known = new Set(baselineViolations.map(signatureOf))
     const broken = [
       ...baselineViolations,
-      ...findViolations(world, lab, played, baseline, scenario.anomalies).filter(
-        (violation) => !known.has(signatureOf(violation)),
-      ),
+      ...this.#judge(booted, played).filter((violation) => !known.has(signatureOf(violation))),
     ]
     return { seed, hash: world.log.hash(), broken, injected }
+  }
+
+  #judge({ world, baseline }: Booted, played: Played): Violation[] {
+    const { lab, scenario } = this.#deps
+    return [
+      ...findViolations(world, lab, played, baseline, scenario.anomalies),
+      ...(scenario.unhandled ? unhandled(played) : []),
+    ]
   }
 
   /** Returns the booted lab for this seed's block, and its behaviour without faults. */
@@ -132,8 +153,8 @@ export class Swarm {
     this.#booted = booted
     if (problem !== null) return booted
     const played = await play(world, this.#deps.scenario, [])
+    booted.baselineViolations = this.#judge(booted, played)
     booted.baseline = recordBaseline(world, played)
-    booted.baselineViolations = findViolations(world, this.#deps.lab, played, null, this.#deps.scenario.anomalies)
     booted.targets = targetsOf(world, played.seq, this.#deps.lab, this.#deps.scenario.crash)
     return booted
   }

@@ -1,13 +1,5 @@
-/** The kinds of violations (docs/SPEC.md, E2 and E8). */
-export const RULES = ['ended', 'stopped', 'down', 'unanswered', 'recovery', 'invariant', 'anomaly'] as const
+import type { Violation } from '../../contract/swarm.ts'
 
-/** A way in which a lab left its steady state. `rule` and `subject` name it across runs. */
-export interface Violation {
-  rule: (typeof RULES)[number]
-  subject: string
-  message: string
-  /** The event that shows it, if there is one. */
-  seq: number | null
-}
+export type { Violation }
 
 export const signatureOf = ({ rule, subject }: Violation): string => `${rule}: ${subject}`

@@ -1,16 +1,17 @@
 import { availableParallelism } from 'node:os'
 import * as z from 'zod/mini'
-import type { Scenario } from '../../checks/explore/scenario.ts'
+import { injectedSchema } from '../../contract/swarm.ts'
+import { MAX_GATHERED, type Scenario } from '../../checks/explore/scenario.ts'
 import { SEEDS_A_BOOT } from '../../checks/explore/swarm.ts'
+import { planned } from '../../checks/scenario/scenario-file.ts'
 import { plural } from '../../lib/plural.ts'
 import type { BrowserName } from '../browser/browser.ts'
 import { FAILED, OK } from '../errors.ts'
 import { onInterrupt } from '../interrupt.ts'
 import { dim, say, sayJson } from '../print.ts'
-import { injectedSchema, nothingSchema, replaySchema } from '../search/messages.ts'
+import { nothingSchema, replaySchema } from '../search/messages.ts'
 import { resolveScenario } from '../search/scenario-source.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
-import { planned } from '../search/scenario.ts'
 import { runAll } from '../search/seeds.ts'
 import { readTarget, type Target } from '../search/target.ts'
 import { verifyInBrowser, verifyInProcesses } from '../search/verify.ts'
@@ -31,8 +32,6 @@ export interface SwarmCommand {
  * The most parallel sandboxes without --jobs, even if the machine has more cores. Each takes a few hundred megabytes.
  */
 const MAX_JOBS = 4
-/** The number of different requests to take from a folder's checks. */
-const MAX_FROM_CHECKS = 20
 /** The number of seeds for each kind of failure whose schedules are shortened. */
 const MAX_SHRUNK = 3
 
@@ -117,9 +116,10 @@ async function scenarioOf(
   sandboxes: SearchSandbox[],
 ): Promise<{ scenario: Scenario; source: string }> {
   const { written, source } = await resolveScenario(dir, 'swarm.yaml', options.request, target, sandboxes)
-  const { invariants, length, recovery, crash, anomalies } = written
-  const asked = source === "of the folder's checks" ? written.written.slice(0, MAX_FROM_CHECKS) : written.written
-  return { scenario: { requests: planned(asked, length), invariants, length, recovery, crash, anomalies }, source }
+  const { invariants, length, recovery, crash, anomalies, unhandled } = written
+  const asked = source === "of the folder's checks" ? written.written.slice(0, MAX_GATHERED) : written.written
+  const requests = planned(asked, length)
+  return { scenario: { requests, invariants, length, recovery, crash, anomalies, unhandled }, source }
 }
 
 async function shrinkAll(sandbox: SearchSandbox, runs: SeedRun[]): Promise<Failure[]> {

@@ -2,8 +2,7 @@ import * as z from 'zod/mini'
 import { labEventSchema } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
-import { worldCommandSchema } from '../../contract/commands.ts'
-import { RULES } from '../../checks/explore/violation.ts'
+import { injectedSchema, plainRequestSchema, violationSchema, type Violation } from '../../contract/swarm.ts'
 import type { ExploreBounds } from '../../checks/explore/explore.ts'
 import type { Experiment } from '../../checks/chaos/experiment.ts'
 import type { Injected } from '../../checks/explore/schedule.ts'
@@ -23,7 +22,7 @@ export type Call =
   | { kind: 'swarm.run'; seeds: number[]; anew: boolean; expected: Record<number, string> | null; schedules: boolean }
   | {
       kind: 'swarm.shrink'
-      run: { seed: number; hash: string; broken: z.infer<typeof brokenSchema>[]; injected: Injected[] }
+      run: { seed: number; hash: string; broken: Violation[]; injected: Injected[] }
     }
   | {
       kind: 'explore'
@@ -39,37 +38,12 @@ export type Call =
   | { kind: 'swarm.replay'; seed: number; injected: Injected[] }
 
 // These schemas validate every result, because it comes from a process that runs learners' code.
-const requestSchema = z.object({
-  method: z.string(),
-  url: z.string(),
-  headers: z.array(z.tuple([z.string(), z.string()])),
-  body: z.string(),
-  timeout: z.optional(z.number()),
-})
-export const requestsSchema: z.ZodMiniType<PlainRequest[]> = z.array(requestSchema)
-
-const brokenSchema = z.object({
-  rule: z.enum(RULES),
-  subject: z.string(),
-  message: z.string(),
-  seq: z.nullable(z.number()),
-})
-
-const armSchema = worldCommandSchema.def.options.find((option) => option.def.shape.type.def.values[0] === 'arm')!
-export const injectedSchema = z.discriminatedUnion('kind', [
-  z.object({
-    at: z.number(),
-    kind: z.literal('fault'),
-    id: z.string(),
-    command: armSchema as never as z.ZodMiniType<Extract<Injected, { kind: 'fault' }>['command']>,
-  }),
-  z.object({ at: z.number(), kind: z.literal('crash'), id: z.string(), process: z.string(), restartAfter: z.number() }),
-])
+export const requestsSchema = z.array(plainRequestSchema)
 
 export const seedRunSchema = z.object({
   seed: z.int(),
   hash: z.string(),
-  broken: z.array(brokenSchema),
+  broken: z.array(violationSchema),
   injected: z.array(injectedSchema),
 })
 /**
@@ -83,7 +57,7 @@ export const seedToldSchema = z.extend(seedRunSchema, {
 export const replaySchema = z.object({
   schedule: scheduleSchema,
   events: z.array(labEventSchema),
-  broken: z.array(brokenSchema),
+  broken: z.array(violationSchema),
 })
 export const nothingSchema = z.null()
 
@@ -144,7 +118,7 @@ const coverageSchema = z.object({
 })
 const failingSchema = z.object({
   deviations: z.array(deviationSchema),
-  broken: z.array(brokenSchema),
+  broken: z.array(violationSchema),
   schedule: scheduleSchema,
 })
 export const exploredSchema = z.object({

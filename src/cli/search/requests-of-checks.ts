@@ -1,7 +1,7 @@
 import type { Files } from '../../contract/files.ts'
 import { JUDGE_LIMITS } from '../../contract/limits.ts'
-import { distinct, type PlainRequest } from '../../checks/explore/scenario.ts'
-import { runChecks } from '../../checks/grade/run-checks.ts'
+import type { PlainRequest } from '../../contract/swarm.ts'
+import { recordChecks } from '../../runtime/engine/record-checks.ts'
 import { runProgram } from '../../runtime/engine/run-program.ts'
 import { runRequest } from '../run-request.ts'
 import type { Inside } from '../sandbox/enter-sandbox.ts'
@@ -16,24 +16,15 @@ export async function requestsOfChecks(
   { files, lab }: Project,
   checks: Files,
 ): Promise<PlainRequest[]> {
-  const sent: PlainRequest[] = []
-  const verdict = await runChecks(
+  const { verdict, requests } = await recordChecks(
     { run: runRequest(files, lab, SEED), checks, seeds: [SEED] },
     {
-      createWorld: (run, onEvents) =>
-        makeWorld(inside, run, (event) => {
-          if (event.kind === 'command' && event.command.type === 'http') {
-            const { id: _id, from: _from, ...request } = event.command.request
-            sent.push(request)
-          }
-          onEvents(event)
-        }),
+      createWorld: (run, onEvents) => makeWorld(inside, run, onEvents),
       judge: (spec, call, onOutput) =>
         runProgram({ ...spec, name: 'judge', call, limits: JUDGE_LIMITS }, inside.pool, inside.platform, onOutput),
       realNow: inside.platform.realNow,
     },
-    { result: () => {}, log: () => {} },
   )
   if (verdict.error !== '') throw new Error(`the checks, whose requests drive the lab, could not run: ${verdict.error}`)
-  return distinct(sent)
+  return requests
 }

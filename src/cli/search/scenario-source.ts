@@ -1,10 +1,11 @@
 import path from 'node:path'
-import { DEFAULT_LENGTH, DEFAULT_RECOVERY } from '../../checks/explore/scenario.ts'
+import { DEFAULT_SCENARIO } from '../../checks/explore/scenario.ts'
+import type { ScenarioFile, WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { UsageError } from '../errors.ts'
 import { readRequest } from '../run-inputs.ts'
 import { requestsSchema } from './messages.ts'
 import { SearchSandbox } from './sandbox.ts'
-import { readScenario, type ScenarioFile, type WrittenScenario } from './scenario.ts'
+import { readScenario } from './scenario.ts'
 import type { Target } from './target.ts'
 
 /**
@@ -24,15 +25,7 @@ export async function resolveScenario(
     files,
     lab.services.map((service) => service.name),
   )
-  const scenario: WrittenScenario = read ?? {
-    requests: [],
-    written: [],
-    setup: [],
-    invariants: [],
-    length: DEFAULT_LENGTH,
-    recovery: DEFAULT_RECOVERY,
-    crash: null,
-  }
+  const scenario: WrittenScenario = read ?? { ...DEFAULT_SCENARIO, written: [], setup: [] }
   if (asked)
     return {
       written: { ...scenario, written: asked.map((text) => readRequest(text, `--request "${text}"`)) },

@@ -31,6 +31,7 @@ export function chosenRuntime(
     prepareCheck: (request) => runtimeAt(choice()).prepareCheck?.(request),
     // A search gives the same result in every place. This one needs no start of its own.
     bisect: (request, listener, world) => runtimeAt('local').bisect(request, listener, world),
+    swarm: (...given) => runtimeAt('local').swarm!(...given),
     exec: (request, onOutput) => either((runtime) => runtime.exec(request, onOutput)),
     dispose() {
       for (const runtime of used) runtime.dispose()

@@ -115,6 +115,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
       packages: async () => (await import('./package-installer.ts')).packageInstaller,
     },
     testRules: async (files, path) => (await import('../../lab/prometheus/unit-tests.ts')).failuresIn(files, path),
+    readSwarmFile: async (text, services) => (await import('./swarm-file.ts')).readSwarmFile(text, services),
     composeCompletions: async () => (await import('../../lab/compose/completions.ts')).composeCompletions,
     loadWorld,
     projectOf: async (lesson, files) =>

@@ -24,6 +24,7 @@ export function lazyRuntime(load: () => Promise<SandboxRuntime>): SandboxRuntime
         () => {},
       ),
     bisect: async (request, listener, world) => (await runtime()).bisect(request, listener, world),
+    swarm: async (...given) => (await runtime()).swarm!(...given),
     exec: async (request, onOutput) => (await runtime()).exec(request, onOutput),
     dispose: () =>
       void loading?.then(

@@ -221,10 +221,12 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   }
 }
 
+export const CHECKS_BROKEN = 'The checks could not run'
+
 const failed = (detail: string): Partial<ChecksState> => ({
   status: 'failed',
   failure: {
-    title: 'The checks could not run',
+    title: CHECKS_BROKEN,
     detail,
     help: 'If your service does not start, press Run and read its log first. Nothing was counted against you.',
   },

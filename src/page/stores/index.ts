@@ -55,7 +55,7 @@ export type { Imported, ImportSource } from './playground/import.ts'
 export { isOwnProject } from './lesson-stores.ts'
 export type { Arrival } from './replay.ts'
 export type { TerminalLine, TerminalStore } from './terminal/terminal.ts'
-export { logKey } from './checks.ts'
+export { CHECKS_BROKEN, logKey } from './checks.ts'
 
 export { checksUnderWay, summariseChecks, type CheckSummary, type CheckUnderWay } from './check-summary.ts'
 export { passedEarlier } from './passed-earlier.ts'

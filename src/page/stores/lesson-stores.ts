@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla'
+import type { BreaksStore } from './breaks/state.ts'
 import type { ChecksStore } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
 import type { FileContent, Files, LeftOut, Lesson, RunLink } from './contract.ts'
@@ -30,6 +31,8 @@ export interface LessonStores {
   tryOut?: TryOut
   /** Only available if the learner's own files run here. Loaded when first used; the same object from then on. */
   experiments?: () => Promise<ExperimentsStore>
+  /** "Find what breaks". Only in a project of the learner's own. Loaded when first used; the same promise from then on. */
+  breaks?: () => Promise<BreaksStore>
   /** Loaded when first used; the same object from then on. */
   terminal(): Promise<TerminalStore>
   /** The shared run that the page shows; null in the learner's own work. */

@@ -1,3 +1,4 @@
+import type { BreaksStore } from './breaks/state.ts'
 import { createChecks, type ChecksControl, type ChecksInputs } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
 import { editsOf } from './files.ts'
@@ -13,6 +14,7 @@ import { createUi, type UiStore } from './ui.ts'
 import type { WorkspaceStore } from './workspace.ts'
 
 interface OwnRun extends Pick<LessonStores, 'experiments'> {
+  breaks: NonNullable<LessonStores['breaks']>
   run: RunControl
   checks: ChecksControl
   ui: UiStore
@@ -49,6 +51,8 @@ export function openOwnRun(
   )
   const checks = createChecks(inputs, own)
   const ui = createUi()
+  const closing = new AbortController()
+  let breaks: Promise<BreaksStore> | undefined
   const unsubscribe = [
     onChange(
       workspace,
@@ -88,9 +92,14 @@ export function openOwnRun(
     ...(ports.experiments === undefined
       ? {}
       : { experiments: laterExperiments(workspace, run.store, ports.experiments) }),
+    breaks: () =>
+      (breaks ??= import('./breaks/breaks.ts').then(({ createBreaks }) =>
+        createBreaks({ ...inputs, workspace, run, ui, closed: closing.signal }, own),
+      )),
     tryOut: async (trial) => (await import('./trial-run.ts')).tryOut(trial, lesson, files(), own),
     dispose() {
       for (const stop of unsubscribe) stop()
+      closing.abort()
       run.dispose()
       checks.dispose()
     },

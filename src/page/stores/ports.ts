@@ -2,6 +2,7 @@ import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../
 import type { Scaffold } from '../../contract/scaffold.ts'
 import type { PackageInstaller } from '../../contract/packages.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
+import type { Scenario } from '../../contract/swarm.ts'
 import type {
   ClockState,
   FileEdits,
@@ -56,6 +57,8 @@ export interface StorePorts {
   packages?(): Promise<PackageInstaller>
   /** Runs unit tests for alerting rules, and returns why they do not pass. Loaded when first used. */
   testRules?(files: Files, path: string): Promise<string[]>
+  /** Reads a project's swarm.yaml. `scenario` is null if it has problems. Loaded when first used. */
+  readSwarmFile?(text: string, services: string[]): Promise<{ scenario: Scenario | null; problems: SourceProblem[] }>
   /** The words that a lab's Compose file may contain, for the editor. Loaded when first used. */
   composeCompletions?: (() => Promise<ComposeWords>) | undefined
   /** Returns the lesson's outside world (MSW handlers), or undefined if it has none. */

@@ -45,6 +45,8 @@ type RunPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'timers' 
 
 export interface RunControl {
   store: RunStore
+  /** Plays a recorded run as the learner's own, and pauses at its end. */
+  replay(past: PastRun): Promise<void>
   /** Tells the run that the workspace has changed. */
   filesChanged(): void
   dispose(): void
@@ -63,6 +65,9 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
   let reloads = 0
   /** Counts the edits. One that is made during a reload is still pending after it. */
   let edits = 0
+  /** The present run was begun by `replay`, so its pause is not the learner's choice. */
+  let pausesAtEnd = false
+  let startPast: (past: PastRun, pauses: boolean) => Promise<void>
   const { replay, join } = inputs
 
   const store = createStore<RunState>()((set, get) => {
@@ -98,7 +103,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
             // A replay has reached its moment and paused by itself.
             const arrived = !get().driven && get().pace.mode === 'until' && clock.pace.mode === 'paused'
             set(arrived ? { clock, pace: clock.pace, status: 'paused' } : { clock })
-            if (!arrived || replay !== undefined) return
+            if (!arrived || replay !== undefined || pausesAtEnd) return
             get().setPace(get().speed)
             void reloadEdited()
           }),
@@ -159,7 +164,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
     }
 
     /** Starts a run with the workspace's files, or replays a past one. */
-    const start = async (past: PastRun | null) => {
+    const start = async (past: PastRun | null, pauses = false) => {
       if (get().status === 'starting') return
       if (joining !== null) return look(joining)
       if (isLive() && past === null) {
@@ -167,6 +172,8 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
         const read = await labOf(inputs.files(), ports)
         if (read.lab === null) return set({ problems: read.problems })
       }
+      if (pausesAtEnd) set({ pace: get().speed })
+      pausesAtEnd = pauses
       const runId = ports.newId()
       const previous = run
       run = null
@@ -209,6 +216,8 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
         if (get().runId === runId) set({ status: 'failed', failure: startFailure(error) })
       }
     }
+
+    startPast = start
 
     /** Takes the services back to the moment that the learner is looking at, so that the next action applies there. */
     const goBack = (to = inputs.past?.() ?? null) => {
@@ -417,6 +426,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
 
   return {
     store,
+    replay: (past) => startPast(past, true),
     filesChanged() {
       // If the code that reads compose.yaml cannot be loaded, Run reports it.
       void readAgain().catch(() => {})

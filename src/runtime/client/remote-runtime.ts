@@ -9,16 +9,19 @@ import {
   type EngineMessage,
   type ExecRequest,
   type ExecResult,
+  type HostMessage,
   type Place,
   type Run,
   type RunListener,
   type RunSummary,
   type SandboxRuntime,
+  type SwarmListener,
 } from '../../contract/runtime.ts'
 import { isSame as isSameFile } from '../../contract/files.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { StoredRun } from '../../contract/saved-run.ts'
 import type { Stop } from '../../contract/breakpoint.ts'
+import type { SwarmRequest } from '../../contract/swarm.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import type { Channel, OpenChannel } from './channel.ts'
 import { Inspections } from './inspections.ts'
@@ -368,17 +371,23 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
   }
 
   let searches = 0
-  /** A running lab has its engine to itself, if there is another one. */
-  async function bisect(
-    request: BisectRequest,
-    { tried, signal }: BisectListener,
+  /**
+   * Sends the message that starts a search, and passes on the answers until `hear` calls `finish`. Resolves to null if
+   * the search is cancelled before it starts. A running lab has its engine to itself, if there is another one.
+   */
+  async function search<T>(
+    message: Extract<HostMessage, { type: 'bisect' | 'swarm' }>,
+    hear: (answer: EngineMessage, finish: (result: T) => void) => void,
+    signal: AbortSignal | undefined,
     world?: OutsideWorld,
-  ): Promise<PointOfNoReturn | null> {
+  ): Promise<T | null> {
     if (disposed) throw new Error(GONE)
-    const at = isLive(engines[0]) && options.judges !== undefined ? await openingAt(1).engine : await engine()
+    const opened = openingAt(isLive(engines[0]) && options.judges !== undefined ? 1 : 0)
+    opened.hurry()
+    const at = await opened.engine
     if (signal?.aborted) return null
-    const runId = `bisect-${++searches}`
-    return new Promise<PointOfNoReturn | null>((resolve, reject) => {
+    const { runId } = message
+    return new Promise<T>((resolve, reject) => {
       const cancel = (): void => at.channel.post({ type: 'cancel', runId })
       const done = (act: () => void): void => {
         signal?.removeEventListener('abort', cancel)
@@ -387,16 +396,38 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
       }
       begin(at, runId, {
         world,
-        message(message) {
-          if (message.type === 'tried') tried?.(message.runs)
-          else if (message.type === 'bisected') done(() => resolve(message.found))
-          else if (message.type === 'failed') done(() => reject(new Error(message.message)))
+        message(answer) {
+          if (answer.type === 'failed') done(() => reject(new Error(answer.message)))
+          else hear(answer, (result) => done(() => resolve(result)))
         },
         failed: (reason) => done(() => reject(new Error(reason))),
       })
       signal?.addEventListener('abort', cancel)
-      at.channel.post({ type: 'bisect', runId, ...request, hasWorld: world !== undefined })
+      at.channel.post(message)
     })
+  }
+
+  const bisect = (request: BisectRequest, { tried, signal }: BisectListener, world?: OutsideWorld) =>
+    search<PointOfNoReturn | null>(
+      { type: 'bisect', runId: `bisect-${++searches}`, ...request, hasWorld: world !== undefined },
+      (answer, finish) => {
+        if (answer.type === 'tried') tried?.(answer.runs)
+        else if (answer.type === 'bisected') finish(answer.found)
+      },
+      signal,
+      world,
+    )
+
+  async function swarm(request: SwarmRequest, { news, signal }: SwarmListener, world?: OutsideWorld): Promise<void> {
+    await search<null>(
+      { type: 'swarm', runId: `swarm-${++searches}`, ...request, hasWorld: world !== undefined },
+      (answer, finish) => {
+        if (answer.type === 'swarming') news(answer.news)
+        else if (answer.type === 'swarmed') finish(null)
+      },
+      signal,
+      world,
+    )
   }
 
   let execs = 0
@@ -454,6 +485,7 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
     start,
     check,
     bisect,
+    swarm,
     exec,
     dispose,
     ...(options.judges === undefined || options.judges < 2 ? {} : { prepareCheck }),

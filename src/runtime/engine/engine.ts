@@ -23,6 +23,7 @@ import { bisectCheck } from './bisect-check.ts'
 import { runProgram } from './run-program.ts'
 import { cachedOutsideWorld } from './cached-outside-world.ts'
 import { searchesOf } from './searches.ts'
+import { runSwarm } from './run-swarm.ts'
 import { tellStarting } from './start-progress.ts'
 
 const EXEC_LIMITS = { memory: 2048 * 1024 * 1024, ticks: Number.MAX_SAFE_INTEGER, output: 1_000_000_000 }
@@ -151,6 +152,9 @@ export class Engine {
         break
       case 'bisect':
         this.#guard(message.runId, () => this.#bisect(message))
+        break
+      case 'swarm':
+        this.#guard(message.runId, () => this.#swarm(message))
         break
       case 'cancel':
         this.#cancelled.add(message.runId)
@@ -314,6 +318,24 @@ export class Engine {
       },
     )
     this.#host.post({ type: 'bisected', runId, found: this.#cancelled.delete(runId) ? null : found })
+  }
+
+  async #swarm({ runId, run, task, hasWorld }: Extract<HostMessage, { type: 'swarm' }>): Promise<void> {
+    const outside = hasWorld ? this.#outsideOf(runId) : undefined
+    await this.#pool.rest
+    await runSwarm(
+      { run, task },
+      {
+        ...this.#judging(null),
+        // Runs with random faults have little in common, so their steps are not cached.
+        createWorld: (of, onEvents, wrap) =>
+          this.#patient(this.#world(runId, of, this.#factory(of), onEvents, outside, wrap ? { wrap } : {})),
+        turn: () => this.#turn(),
+        isCancelled: () => this.#cancelled.has(runId),
+        tell: (news) => this.#host.post({ type: 'swarming', runId, news }),
+      },
+    ).finally(() => this.#cancelled.delete(runId))
+    this.#host.post({ type: 'swarmed', runId })
   }
 
   /** The dependencies of every judge. */

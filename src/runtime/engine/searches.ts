@@ -16,7 +16,7 @@ import type { GradeWorld } from '../../checks/grade/advance-time.ts'
 import type { World } from '../../kernel/index.ts'
 import { Deferred } from './deferred.ts'
 
-interface SearchDeps {
+export interface SearchDeps {
   createWorld(
     run: RunRequest,
     onEvents: (event: LabEvent) => void,

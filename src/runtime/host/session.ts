@@ -76,6 +76,9 @@ export class Session implements Joinable {
   bisect(...args: Parameters<SandboxRuntime['bisect']>) {
     return this.#runtime.bisect(...args)
   }
+  swarm(...args: Parameters<NonNullable<SandboxRuntime['swarm']>>) {
+    return this.#runtime.swarm!(...args)
+  }
   exec(...args: Parameters<SandboxRuntime['exec']>) {
     return this.#runtime.exec(...args)
   }

@@ -139,6 +139,20 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
       .finally(() => searches.delete(runId))
   }
 
+  function swarm({ runId, run, task, hasWorld }: Extract<HostMessage, { type: 'swarm' }>): void {
+    if (runtime.swarm === undefined) return failed(runId)(new Error('this host cannot run a swarm'))
+    const cancelling = new AbortController()
+    searches.set(runId, cancelling)
+    runtime
+      .swarm(
+        { run, task },
+        { news: (news) => say({ type: 'swarming', runId, news }), signal: cancelling.signal },
+        hasWorld ? worldOf(runId) : undefined,
+      )
+      .then(() => say({ type: 'swarmed', runId }), failed(runId))
+      .finally(() => searches.delete(runId))
+  }
+
   function exec({
     runId,
     argv,
@@ -209,6 +223,8 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
         return check(message.runId, message.request, message.hasWorld)
       case 'bisect':
         return bisect(message)
+      case 'swarm':
+        return swarm(message)
       case 'cancel':
         return searches.get(message.runId)?.abort()
       case 'exec':

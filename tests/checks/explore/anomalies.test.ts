@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import type { Lab } from '../../../src/contract/lab.ts'
-import { ANOMALIES, anomaliesIn } from '../../../src/checks/explore/anomalies.ts'
+import { anomaliesIn } from '../../../src/checks/explore/anomalies.ts'
+import { ANOMALIES } from '../../../src/contract/swarm.ts'
 
 const LAB = { name: 'x', services: [{ name: 'kafka', broker: 'kafka' }] } as unknown as Lab
 const kafka = { process: 'kafka', system: 'kafka', channel: 'orders', partition: 0 }

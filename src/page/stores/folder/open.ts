@@ -41,6 +41,7 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
     run: own.run.store,
     checks: own.checks.store,
     ui: own.ui,
+    breaks: own.breaks,
     shared: null,
     ...(own.experiments ? { experiments: own.experiments } : {}),
     folder: {

@@ -66,6 +66,7 @@ export async function openProject(id: string, playground: Playground): Promise<L
     run: own.run.store,
     checks: own.checks.store,
     ui: own.ui,
+    breaks: own.breaks,
     shared: null,
     folder: null,
     playground: {

@@ -1,9 +1,11 @@
 import {
+  isOwnProject,
   summariseChecks,
   HOSTED,
   useCheckCount,
   useChecks,
   useLesson,
+  useLessonStores,
   useRun,
   useWorkspace,
 } from '../../stores/index.ts'
@@ -58,6 +60,7 @@ function Outcome() {
   const isStale = useChecks((checks) => checks.stale)
   const verdict = useChecks((checks) => checks.verdict)
   const faulty = useRun((run) => run.problems[0]?.file ?? 'compose.yaml')
+  const isGraded = !isOwnProject(useLessonStores())
   if (status === 'idle') return null
   if (status === 'running') {
     return expected === null ? 'Starting the lab for the checks…' : `${results.length} of ${expected} runs done`
@@ -75,7 +78,7 @@ function Outcome() {
       </>
     )
   const failed = summariseChecks(results).filter((check) => check.outcome !== 'passed').length
-  const points = verdict === null ? '' : `, ${verdict.points} of ${verdict.pointsMax} points`
+  const points = verdict === null || !isGraded ? '' : `, ${verdict.points} of ${verdict.pointsMax} points`
   if (isStale) return `Edited since the last check (${failed === 0 ? 'all passed' : `${failed} failed`}).`
   if (failed === 0)
     return (

@@ -4,6 +4,7 @@ import { labFileIn } from '../../../contract/lab.ts'
 import { messageOf } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import { findNestedProjects, useLessonStores, useWorkspace, type OpenFolder } from '../../stores/index.ts'
+import { ProjectChecks } from '../breaks/ProjectChecks.tsx'
 import { Button } from '../design/index.ts'
 import { AddSection } from '../playground/add/AddSection.tsx'
 import { PackagesSection } from '../packages/PackagesSection.tsx'
@@ -35,6 +36,7 @@ export function FolderProse({ folder }: { folder: OpenFolder }) {
       <Facts folder={folder} />
       {hasLab && <AddSection />}
       {hasLab && <PackagesSection />}
+      {hasLab && <ProjectChecks />}
       {sections.length > 0 && <Sections sections={sections} untitled="README" />}
       {sections.length === 0 ? (
         <section aria-labelledby="ways-on">

@@ -1,7 +1,7 @@
 import { MINUTE } from '../../../course/sitting/plan.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { onChange } from '../../stores/follow-runs.ts'
-import type { LessonStores } from '../../stores/index.ts'
+import { isOwnProject, type LessonStores } from '../../stores/index.ts'
 import { isStarting, type RunState, type RunStore } from '../../stores/run-state.ts'
 import { parting } from '../../stores/time-travel.ts'
 import { checkNews, LabNews } from './lab-news.ts'
@@ -19,7 +19,8 @@ const WARNINGS = [1, 5]
  * [U43] Tells screen readers what happens in a lab, until the returned function is called. The live region is outside
  * the panes, because a region in a hidden pane says nothing.
  */
-export function announceLab({ run, checks, sitting }: LessonStores): () => void {
+export function announceLab(stores: LessonStores): () => void {
+  const { run, checks, sitting } = stores
   const region = Object.assign(document.createElement('div'), {
     className: 'visually-hidden',
     role: 'log',
@@ -39,7 +40,7 @@ export function announceLab({ run, checks, sitting }: LessonStores): () => void 
     onChange(
       checks,
       ({ status }) => status,
-      () => say(checkNews(checks.getState())),
+      () => say(checkNews({ ...checks.getState(), ...(isOwnProject(stores) ? { verdict: null } : {}) })),
     ),
     // A sitting's lab starts and stops by the rules of the sitting, which its own pane explains.
     sitting === undefined

@@ -1,6 +1,7 @@
 import type { MouseEvent } from 'react'
 import { useStore } from 'zustand/react'
 import { useLessonStores, type OpenProject } from '../../stores/index.ts'
+import { ProjectChecks } from '../breaks/ProjectChecks.tsx'
 import { Sections } from '../lesson/LessonText.tsx'
 import { OpeningHeading } from '../lesson/OpeningHeading.tsx'
 import { PANE } from '../lesson/panes.ts'
@@ -31,6 +32,7 @@ export default function ProjectPane({ project }: { project: OpenProject }) {
       <AddSection />
 
       <PackagesSection />
+      <ProjectChecks />
       {sections.length > 0 && <Sections sections={sections} untitled="README" />}
     </article>
   )

@@ -1,6 +1,13 @@
 import { Crosshair, Lightbulb, MessageCircleQuestion } from 'lucide-react'
 import type { CheckResult } from '../../../../contract/grade.ts'
-import { logKey, useChecks, useLessonStores, type CheckSummary, type CheckUnderWay } from '../../../stores/index.ts'
+import {
+  isOwnProject,
+  logKey,
+  useChecks,
+  useLessonStores,
+  type CheckSummary,
+  type CheckUnderWay,
+} from '../../../stores/index.ts'
 import { countText, clockText, exchanges } from '../../../../views/reducers/index.ts'
 import { Button, InlineCode, Mark } from '../../design/index.ts'
 import { ExceptionNote } from '../http/ExceptionNote.tsx'
@@ -112,6 +119,7 @@ function worthText({ outcome, points, cost }: LineProps): string {
 
 function Line(line: LineProps) {
   const { title, outcome } = line
+  const isGraded = !isOwnProject(useLessonStores())
   return (
     <>
       {outcome === null || outcome === 'skipped' ? (
@@ -123,7 +131,7 @@ function Line(line: LineProps) {
         <InlineCode text={title} />
       </h3>
       <span className={styles.word}>{outcome === null ? 'waiting' : WORDS[outcome]}</span>
-      <span className={styles.points}>{worthText(line)}</span>
+      {isGraded && <span className={styles.points}>{worthText(line)}</span>}
     </>
   )
 }
@@ -163,6 +171,8 @@ function Why({ summary }: { summary: CheckSummary }) {
 /** Copies a question for an assistant, which asks for help without the solution. */
 function AskAssistant({ summary }: { summary: CheckSummary }) {
   const stores = useLessonStores()
+  // The question is about a lesson's task.
+  if (isOwnProject(stores)) return null
   return (
     <Button
       size="sm"

@@ -2,8 +2,11 @@ import { CircleCheckBig, ListChecks } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { GUARDS_EXPLAINED } from '../../../../contract/guards.ts'
 import {
+  CHECKS_BROKEN,
   checksUnderWay,
+  isOwnProject,
   summariseChecks,
+  useCheckCount,
   useChecks,
   useLesson,
   useLessonStores,
@@ -19,7 +22,10 @@ import styles from './ChecksPanel.module.css'
 /** The results of the checks: which passed, which did not, why, and the moment that shows it. */
 export function ChecksPanel() {
   const lesson = useLesson()
-  const { checks } = useLessonStores()
+  const stores = useLessonStores()
+  const { checks, breaks } = stores
+  const isOwn = isOwnProject(stores)
+  const hasChecks = useCheckCount() > 0
   const { status, results, expected, planned, failure, stale, putBack, verdict } = useChecks((state) => state)
   const problems = useRun((state) => state.problems)
   const top = useRef<HTMLElement>(null)
@@ -39,6 +45,22 @@ export function ChecksPanel() {
       {title}
     </Button>
   )
+  if (breaks !== undefined && !hasChecks && status !== 'running') {
+    const write = async () => (await breaks()).getState().newCheck()
+    return (
+      <EmptyState
+        icon={<ListChecks />}
+        title="No checks yet"
+        action={
+          <Button variant="primary" size="sm" onPress={() => void write()}>
+            Write the first check
+          </Button>
+        }
+      >
+        <InlineCode text="A check is a function such as `def test_orders(lab):` in `checks/test_NAME.py`." />
+      </EmptyState>
+    )
+  }
   if (status === 'blocked') {
     return (
       <EmptyState
@@ -77,10 +99,10 @@ export function ChecksPanel() {
     return (
       <div>
         <EmptyState tone="failed" icon={<ListChecks />} title={failure.title} action={check('Check again')}>
-          <InlineCode text={failure.help} />
+          <InlineCode text={isOwn && failure.title === CHECKS_BROKEN ? ownHelp(failure.detail) : failure.help} />
         </EmptyState>
         <pre className={styles.explanation} tabIndex={0}>
-          {failure.detail}
+          {isOwn ? <TextWithLinks text={failure.detail} /> : failure.detail}
         </pre>
         {order.length > 0 && list}
       </div>
@@ -96,7 +118,7 @@ export function ChecksPanel() {
     )
   }
   const underWay = status === 'running' ? checksUnderWay(planned, results) : []
-  const points = verdict ? verdict.points : null
+  const points = verdict && !isOwn ? verdict.points : null
   return (
     <div className={styles.panel}>
       <header ref={top} className={styles.head}>
@@ -139,7 +161,7 @@ export function ChecksPanel() {
       ) : (
         list
       )}
-      {status === 'done' && (
+      {status === 'done' && !isOwn && (
         <p className={styles.advisory}>
           {results.some(({ guard }) => guard) && (
             <>
@@ -153,6 +175,12 @@ export function ChecksPanel() {
     </div>
   )
 }
+
+/** What to do if pytest cannot run the checks that the learner has written. */
+const ownHelp = (detail: string): string =>
+  detail.includes('ModuleNotFoundError')
+    ? 'Checks run outside your services, so they cannot import their code. Call a service with `lab.get(url)` instead.'
+    : 'Correct the mistake that pytest reports below.'
 
 function Progress({ done, expected }: { done: number; expected: number | null }) {
   return (

@@ -1,0 +1,93 @@
+import type { FaultSpec } from '../../../contract/faults.ts'
+import type { Trial, Violation } from '../../../contract/swarm.ts'
+import { MS, SECOND, type Ns } from '../../../lib/time.ts'
+import { lasts } from '../random-faults.ts'
+import { wordsOf } from '../scenario.ts'
+import type { Injected } from '../schedule.ts'
+
+const duration = (ns: Ns): string =>
+  ns < SECOND ? `${Math.round(ns / MS)} ms` : `${Number((ns / SECOND).toFixed(1))} s`
+
+/** Shortens "POST http://orders:8001/items" to "POST /items". */
+const withoutHosts = (text: string): string => text.replaceAll(/\b([A-Z]+) https?:\/\/[^\s/]+\/?/g, '$1 /')
+
+/** What went wrong, as a heading. */
+export const titleOf = ({ message }: Violation): string => withoutHosts(message.split('\n')[0]!)
+
+/**
+ * What was done to the lab: "kafka crashed and was restarted after 200 ms. POST /items was sent 120 ms after the
+ * crash." `sentAt`: when the request was sent that shows the failure, if it is one of the trial's.
+ */
+export function storyOf({ faults, requests }: Trial, sentAt?: Ns): string {
+  const [first] = faults
+  if (first === undefined) return 'This happens without any fault.'
+  const sentences = faults.map((fault, i) => {
+    const when = i === 0 ? '' : `${duration(fault.at - faults[i - 1]!.at)} later, `
+    const words = faultInWords(fault)
+    return `${when}${i === 0 ? words : words.replace(/^(The|Connections|Data|Requests) /, (word) => word.toLowerCase())}.`
+  })
+  const request = requests.find(({ at }) => at === sentAt) ?? (requests.length === 1 ? requests[0] : undefined)
+  if (request !== undefined) {
+    const fault = faults.findLast(({ at }) => at <= request.at) ?? first
+    const what = `${faults.length === 1 ? 'the' : fault === first ? 'the first' : 'a later'} ${fault.kind === 'crash' && faults.length === 1 ? 'crash' : 'fault began'}`
+    const apart = `${duration(Math.abs(request.at - fault.at))} ${request.at < fault.at ? 'before' : 'after'}`
+    sentences.push(`${withoutHosts(wordsOf(request.request))} was sent ${apart} ${what}.`)
+  }
+  return sentences.join(' ')
+}
+
+function faultInWords(fault: Injected): string {
+  const time = duration(lasts(fault))
+  if (fault.kind === 'crash') return `${fault.process} crashed and was restarted after ${time}`
+  const { from = 'every service', to = 'every service', toxicity = 1 } = fault.command.scope
+  return `${effectOf(fault.command.spec, from, to)} for ${time}${toxicity < 1 ? ', on some connections' : ''}`
+}
+
+function effectOf(spec: FaultSpec, from: string, to: string): string {
+  const link = `from ${from} to ${to}`
+  switch (spec.type) {
+    case 'latency':
+      return `The link ${link} had ${duration(spec.latency * MS)} of latency`
+    case 'loss':
+      return `The link ${link} lost ${spec.percent} % of its packets`
+    case 'reset_peer':
+      return `Connections ${link} were reset`
+    case 'timeout':
+      return `The link ${link} delivered nothing`
+    case 'down':
+      return `${to} refused connections from ${from}`
+    case 'partition':
+      return `The link ${link} was cut`
+    case 'bandwidth':
+      return `The link ${link} was limited to ${spec.rate} KB/s`
+    case 'slicer':
+      return `Data between ${from} and ${to} arrived in small pieces`
+    case 'limit_data':
+      return `Connections ${link} were closed after ${spec.bytes} bytes`
+    case 'slow_close':
+      return `Connections ${link} were slow to close`
+    case 'dns':
+      return `${from} could not look up the address of ${to}`
+    case 'http_abort':
+      return `Requests ${link} got status ${spec.httpStatus}`
+    case 'http_delay':
+      return `Requests ${link} were delayed`
+    case 'duplicate':
+      return `Requests ${link} arrived twice`
+    case 'reorder':
+      return `Requests ${link} arrived out of order`
+    case 'throttle':
+      return `Requests ${link} were throttled`
+    case 'hang':
+      return `${to} hung`
+    case 'slow':
+      return `${to} was slow`
+    case 'clock_skew':
+    case 'clock_jump':
+      return `The clock of ${to} was wrong`
+    case 'disk_full':
+      return `The disk of ${to} was full`
+    default:
+      return `${to} had the fault ${spec.type}`
+  }
+}

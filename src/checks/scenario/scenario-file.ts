@@ -1,0 +1,170 @@
+import * as z from 'zod'
+import type { SourceProblem } from '../../contract/lab.ts'
+import { ANOMALIES } from '../../contract/swarm.ts'
+import { messageOf } from '../../lib/error-message.ts'
+import type { Ns } from '../../lib/time.ts'
+import { DEFAULT_SCENARIO, spread, type PlannedRequest, type Probe, type Scenario } from '../explore/scenario.ts'
+import { durationMs } from '../../lab/duration.ts'
+import { readYaml } from '../../course/lesson/yaml.ts'
+import { parseRequest, type WrittenRequest } from './written-request.ts'
+
+/** A run may last 24 virtual hours, which must also leave room for faults, recovery and the last requests. */
+const MAX_HOURS = 10
+const duration = z
+  .string({ error: ({ input }) => `${JSON.stringify(input)} is not a duration: it needs a unit` })
+  .refine((text) => (durationMs(text) ?? 0) > 0, {
+    error: ({ input }) => `"${String(input)}" is no duration`,
+    abort: true,
+  })
+  .refine((text) => durationMs(text)! <= MAX_HOURS * 3_600_000, {
+    error: ({ input }) => `"${String(input)}" is too long; ${MAX_HOURS}h is the most`,
+  })
+const request = z.string().min(1)
+
+/** The fields that both files have. The schema is strict, so that a misspelt key is an error. */
+const scenarioSchema = z.strictObject({
+  requests: z
+    .array(request)
+    .default([])
+    .describe('A list of METHOD URL [BODY] [@MOMENT], such as - GET http://orders:8001/orders @2s'),
+  invariants: z
+    .array(
+      z.strictObject({
+        name: z.string().min(1).describe('What must hold, in words'),
+        request: request.describe('METHOD URL [BODY]: the request whose answer shows it'),
+        status: z.int().min(100).max(599).default(200).describe('The status of the answer, 200 by default'),
+        json: z.unknown().optional().describe('The whole body, as YAML'),
+        body: z.string().optional().describe('A regular expression that the body matches'),
+      }),
+    )
+    .default([])
+    .describe('A list of {name, request, status, json, body}'),
+  recovery: duration.optional().describe('Virtual time to recover after the last fault, such as 10s'),
+  crash: z.array(z.string()).optional().describe('The services that may crash: [orders]. By default all of them'),
+})
+
+const swarmSchema = scenarioSchema.extend({
+  anomalies: z
+    .array(z.enum(ANOMALIES))
+    .optional()
+    .describe('What must not happen to the messages of a log, such as [lost-write, skip]'),
+  unhandled: z.boolean().optional().describe('Whether status 500 is a failure even during a fault: true or false'),
+  for: duration.optional().describe('How long faults go on, such as 10s'),
+})
+const exploreSchema = scenarioSchema.extend({
+  setup: z
+    .array(request)
+    .optional()
+    .describe(
+      'Requests sent one after the other before anything is tried, such as - POST http://orders:8001/orders {"item": 1}',
+    ),
+})
+export type ScenarioFile = 'swarm.yaml' | 'explore.yaml'
+
+/** Parses either file. Fields that only the other one has are empty. */
+function readFields(name: ScenarioFile, text: string, file: string, problems: SourceProblem[]) {
+  if (name === 'swarm.yaml') {
+    const { data, lineOf } = readYaml(text, swarmSchema, file, problems)
+    return { data: data && { ...data, setup: [] as string[] }, lineOf }
+  }
+  const { data, lineOf } = readYaml(text, exploreSchema, file, problems)
+  return {
+    data: data && { ...data, setup: data.setup ?? [], for: undefined, anomalies: undefined, unhandled: undefined },
+    lineOf,
+  }
+}
+
+export interface WrittenScenario extends Scenario {
+  setup: Probe['request'][]
+  /** The requests as written, with the time that was given; null if there was none. */
+  written: WrittenRequest[]
+}
+
+/** Parses swarm.yaml or explore.yaml. `file` is its name in `problems`, which say why the result is null. */
+export function parseScenario(
+  name: ScenarioFile,
+  written: string,
+  services: string[],
+  file: string,
+  problems: SourceProblem[],
+): WrittenScenario | null {
+  const text = quoteJsonBodies(written)
+  const { data: read, lineOf } = readFields(name, text, file, problems)
+  const wrong = (at: (string | number)[], message: string, help: string): void => {
+    problems.push({ file, line: lineOf(...at), key: at.join('.'), message, help })
+  }
+  if (!read || problems.length > 0) return null
+  read.crash?.forEach((service, i) => {
+    if (!services.includes(service))
+      wrong(['crash', i], `there is no service ${service}`, `The lab has ${services.join(', ')}.`)
+  })
+  const asked = (given: string, ...at: (string | number)[]): WrittenRequest | null => {
+    try {
+      return parseRequest(given, `"${given}"`)
+    } catch (error) {
+      wrong(at, messageOf(error), 'For example: - POST http://orders:8001/orders {"item": 1}')
+      return null
+    }
+  }
+  const setup = read.setup.flatMap((given, i) => asked(given, 'setup', i)?.request ?? [])
+  const requests = read.requests.flatMap((request, i) => asked(request, 'requests', i) ?? [])
+  const invariants = read.invariants.flatMap(({ request: line, ...probe }, i): Probe[] => {
+    const why = probe.body === undefined ? null : whyNoPattern(probe.body)
+    if (why !== null) wrong(['invariants', i, 'body'], why, 'For example: body: "^ok$"')
+    const probed = asked(line, 'invariants', i, 'request')
+    return probed ? [{ ...probe, request: probed.request }] : []
+  })
+  if (problems.length > 0) return null
+  const length = nsOf(read.for) ?? DEFAULT_SCENARIO.length
+  return {
+    setup,
+    written: requests,
+    invariants,
+    requests: planned(requests, length),
+    length,
+    recovery: nsOf(read.recovery) ?? DEFAULT_SCENARIO.recovery,
+    crash: read.crash ?? null,
+    anomalies: read.anomalies ?? [],
+    ...(read.unhandled === undefined ? {} : { unhandled: read.unhandled }),
+  }
+}
+
+/** Places requests with a time at that time, and spreads the others over the whole length. */
+export function planned(written: WrittenScenario['written'], length: Ns): PlannedRequest[] {
+  const timed = written.flatMap(({ request, at }) => (at === null ? [] : [{ at, request }]))
+  const others = written.filter(({ at }) => at === null).map(({ request }) => request)
+  return [...timed, ...spread(others, length)].sort((a, b) => a.at - b.at)
+}
+
+const nsOf = (text: string | undefined): Ns | undefined =>
+  text === undefined ? undefined : Math.round(durationMs(text)! * 1e6)
+
+function whyNoPattern(pattern: string): string | null {
+  try {
+    new RegExp(pattern)
+    return null
+  } catch (error) {
+    return `"${pattern}" is not a regular expression: ${messageOf(error)}`
+  }
+}
+
+/**
+ * Matches `- POST http://orders:8001/orders {"item": 1} @2s # comment`: the start of the line, the request with a JSON
+ * body, and the rest.
+ */
+const REQUEST = /^(\s*(?:- +)?(?:request: +)?)([A-Za-z]+ +\w+:\/\/\S+ +[[{].*[\]}](?: *@[\w.]+)?)(\s+#.*|\s*)$/
+
+/**
+ * Quotes requests with a JSON body, so that users can write them as on the command line. Otherwise YAML would read the
+ * colon in the body as that of a map. Line numbers do not change.
+ */
+const quoteJsonBodies = (yaml: string): string =>
+  yaml
+    .split('\n')
+    .map((line) =>
+      line.replace(
+        REQUEST,
+        (_line, start: string, request: string, rest: string) => `${start}'${request.replaceAll("'", "''")}'${rest}`,
+      ),
+    )
+    .join('\n')

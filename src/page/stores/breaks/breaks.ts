@@ -1,0 +1,217 @@
+import { createStore } from 'zustand/vanilla'
+import type { Finding, Scenario, SwarmNews, SwarmTask } from '../../../contract/swarm.ts'
+import { messageOf } from '../../../lib/error-message.ts'
+import type { ChecksInputs } from '../checks.ts'
+import { textOf, type RunRequest, type SourceProblem } from '../contract.ts'
+import { commandsOf } from '../past-run.ts'
+import type { StorePorts } from '../ports.ts'
+import { outOfReach, type Failure } from '../run-failures.ts'
+import { labOf, requestOf } from '../run-request.ts'
+import type { RunControl } from '../run.ts'
+import type { UiStore } from '../ui.ts'
+import type { WorkspaceStore } from '../workspace.ts'
+import { withSent, type SentRequest } from './sent-requests.ts'
+import { showRecording } from './show-recording.ts'
+import { newCheckPath, starterCheck } from './starter-check.ts'
+import { isEditedSince, type BreaksState, type BreaksStore, type Found } from './state.ts'
+
+/** One press searches for this many runs, or for a minute if that comes first. */
+const BUDGET = { runs: 50, ms: 60_000 }
+const NOTHING_YET = { searched: null, plan: null, runs: 0, faults: [], found: [] }
+
+interface Project extends Pick<ChecksInputs, 'lesson' | 'files' | 'checks'> {
+  workspace: WorkspaceStore
+  run: RunControl
+  ui: UiStore
+  /** Aborted when the project is closed. */
+  closed: AbortSignal
+}
+
+/** A mistake in a file, which the learner has to correct first. */
+class Blocked extends Error {
+  readonly failure: Failure
+  constructor(problems: readonly SourceProblem[]) {
+    super()
+    this.failure = {
+      title: `Fix ${problems[0]?.file ?? 'compose.yaml'} first`,
+      detail: problems.map(({ file, line, message }) => `${file}:${line}: ${message}.`).join(' '),
+      help: problems[0]?.help ?? '',
+    }
+  }
+}
+
+export function createBreaks(
+  project: Project,
+  ports: Pick<StorePorts, 'runtime' | 'readLab' | 'readSwarmFile' | 'loadWorld' | 'newId'>,
+): BreaksStore {
+  const { workspace, run, ui, closed } = project
+  /** Cancels the search or the retry that is under way. */
+  let working = new AbortController()
+  let sent = withSent([], run.store.getState().replaced?.commands ?? [])
+
+  /** The learner's requests, including those of runs that have been replaced since the project was opened. */
+  const sentSoFar = (): SentRequest[] => {
+    const { events } = run.store.getState()
+    return withSent(sent, commandsOf(events), events)
+  }
+  run.store.subscribe(({ events }, { events: before }) => {
+    if (events !== before) sent = withSent(sent, commandsOf(before), before)
+  })
+
+  async function presentRun(): Promise<RunRequest> {
+    const files = project.files()
+    const { lab, problems } = await labOf(files, ports)
+    if (lab === null) throw new Blocked(problems)
+    return requestOf(ports.newId(), files, lab, 1)
+  }
+
+  async function writtenScenario({ files, lab }: RunRequest): Promise<Scenario | null> {
+    const text = textOf(files, 'swarm.yaml')
+    const services = lab.services.map(({ name }) => name)
+    const read = text === undefined ? undefined : await ports.readSwarmFile?.(text, services)
+    if (read?.scenario === null) throw new Blocked(read.problems)
+    return read?.scenario ?? null
+  }
+
+  return createStore<BreaksState>()((set, get) => {
+    const foundBy = (cause: string) => get().found.find(({ finding }) => finding.cause === cause)
+    const change = (cause: string, part: Partial<Found>) =>
+      set({ found: get().found.map((one) => (one.finding.cause === cause ? { ...one, ...part } : one)) })
+    const record = (finding: Finding, on: RunRequest, isShortest: boolean) => {
+      if (foundBy(finding.cause)) return change(finding.cause, { finding, run: on, isShortest, retried: null })
+      const added: Found = { finding, run: on, isShortest, count: 1, retried: null }
+      const needsFaults = (one: Found) => Number(one.finding.drawn.length > 0)
+      set({ found: [...get().found, added].sort((a, b) => needsFaults(a) - needsFaults(b)) })
+    }
+
+    /** Does one piece of work at a time. `swarm` passes on news only until the work is stopped. */
+    async function exclusively(
+      begin: () => void,
+      work: (
+        swarm: (on: RunRequest, task: SwarmTask, hear: (news: SwarmNews) => void) => Promise<void>,
+      ) => Promise<void>,
+    ): Promise<void> {
+      get().stop()
+      working = new AbortController()
+      const signal = AbortSignal.any([working.signal, closed])
+      set({ failure: null })
+      begin()
+      try {
+        await work(async (on, task, hear) => {
+          if (ports.runtime.swarm === undefined) throw new Error('This runtime cannot run a swarm.')
+          const world = await ports.loadWorld(project.lesson.id)
+          const listener = { signal, news: (news: SwarmNews) => void (signal.aborted || hear(news)) }
+          if (!signal.aborted) await ports.runtime.swarm({ run: on, task }, listener, world)
+        })
+        if (!signal.aborted && get().status === 'searching') set({ status: 'done' })
+      } catch (error) {
+        if (signal.aborted) return
+        get().stop()
+        set({ failure: failureOf(error) })
+      }
+    }
+
+    function hearSearch(news: SwarmNews, on: RunRequest): void {
+      if (news.kind === 'phase') set({ phase: news.phase })
+      else if (news.kind === 'planned') set({ searched: on, plan: get().plan ?? news.plan })
+      else if (news.kind === 'ran') {
+        set({ runs: get().runs + 1, faults: [...get().faults, ...news.faults] })
+        const before = news.cause === null ? undefined : foundBy(news.cause)
+        if (before) change(before.finding.cause, { count: before.count + 1 })
+      } else if (news.kind === 'found') {
+        const isFirst = news.isShortest && !get().found.some(({ isShortest }) => isShortest)
+        record(news.finding, on, news.isShortest)
+        // A learner who has gone on editing keeps the run with their edits.
+        if (isFirst && !isEditedSince(on, project.files())) void get().open(news.finding.cause)
+      }
+    }
+
+    const searchTask = (scenario: Scenario | null): SwarmTask => ({
+      kind: 'search',
+      scenario,
+      sent: sentSoFar(),
+      checks: { ...project.checks() },
+      firstSeed: get().runs + 1,
+      known: get().found.map(({ finding }) => finding.cause),
+      ...BUDGET,
+    })
+
+    return {
+      status: 'idle',
+      phase: 'starting',
+      failure: null,
+      budget: BUDGET.runs,
+      ...NOTHING_YET,
+
+      search: () =>
+        exclusively(
+          () => set({ ...NOTHING_YET, status: 'searching', phase: 'starting', budget: BUDGET.runs }),
+          async (swarm) => {
+            const on = await presentRun()
+            await swarm(on, searchTask(await writtenScenario(on)), (news) => hearSearch(news, on))
+          },
+        ),
+
+      async searchLonger() {
+        const { searched: on, plan, runs } = get()
+        if (on === null || plan === null) return
+        await exclusively(
+          () => set({ status: 'searching', phase: 'starting', budget: runs + BUDGET.runs }),
+          (swarm) => swarm(on, searchTask(plan.scenario), (news) => hearSearch(news, on)),
+        )
+      },
+
+      stop() {
+        working.abort()
+        const { status, plan, found } = get()
+        set({ found: found.map((one) => (one.retried === 'trying' ? { ...one, retried: null } : one)) })
+        if (status === 'searching') set({ status: plan === null ? 'idle' : 'stopped' })
+      },
+
+      async open(cause) {
+        const found = foundBy(cause)
+        if (found) await showRecording(found.finding.recording, found.run, run, ui)
+      },
+
+      async retry(cause) {
+        const { plan } = get()
+        const finding = foundBy(cause)?.finding
+        if (plan === null || finding === undefined) return
+        await exclusively(
+          () => change(cause, { retried: 'trying' }),
+          async (swarm) => {
+            const on = await presentRun()
+            await swarm(on, { kind: 'retry', scenario: plan.scenario, finding }, (news) => {
+              if (news.kind === 'passed') {
+                change(cause, { retried: 'gone' })
+                void showRecording(news.recording, on, run, ui)
+              } else if (news.kind === 'failed-again') {
+                record(news.finding, on, true)
+                change(cause, { retried: news.finding.cause === cause ? 'still' : 'changed' })
+                void get().open(news.finding.cause)
+              }
+            })
+          },
+        )
+      },
+
+      newCheck() {
+        const { files, applyEdits } = workspace.getState()
+        const path = newCheckPath(files)
+        applyEdits({ [path]: starterCheck(run.store.getState().lab, files, sentSoFar()) }, path)
+        ui.getState().showSheet('code')
+      },
+    }
+  })
+}
+
+function failureOf(error: unknown): Failure {
+  if (error instanceof Blocked) return error.failure
+  return (
+    outOfReach(error) ?? {
+      title: 'The search could not go on',
+      detail: messageOf(error),
+      help: 'Press Run to see whether your services start, then search again.',
+    }
+  )
+}

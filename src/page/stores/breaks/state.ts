@@ -1,0 +1,53 @@
+import type { StoreApi } from 'zustand/vanilla'
+import type { Finding, SwarmNews, SwarmPlan } from '../../../contract/swarm.ts'
+import { editsOf, type Files, type RunRequest } from '../contract.ts'
+import type { Failure } from '../run-failures.ts'
+
+/** One way in which the project has failed. */
+export interface Found {
+  finding: Finding
+  /** The files and the lab on which it failed. */
+  run: RunRequest
+  /** How many of the search's runs failed in this way. */
+  count: number
+  /** False while its run is being shortened, or if the search was stopped before. */
+  isShortest: boolean
+  /** The result of trying it again. `changed`: the same run now fails in another way, which has its own entry. */
+  retried: 'trying' | 'gone' | 'changed' | 'still' | null
+}
+
+/** "Find what breaks": a swarm on the learner's project. */
+export interface BreaksState {
+  status: 'idle' | 'searching' | 'done' | 'stopped'
+  phase: Extract<SwarmNews, { kind: 'phase' }>['phase']
+  /** Why the latest search or retry could not be carried out. */
+  failure: Failure | null
+  /** The files and the lab that were searched. */
+  searched: RunRequest | null
+  plan: SwarmPlan | null
+  /** The runs so far, and their number if this search uses its whole budget. */
+  runs: number
+  budget: number
+  /** The type of each fault that was injected. */
+  faults: readonly string[]
+  /** Failures that need no fault come first. */
+  found: readonly Found[]
+
+  /** Searches the present files from the first seed. Opens the first failure as soon as it has been shortened. */
+  search(): Promise<void>
+  /** Continues the last search with further seeds. */
+  searchLonger(): Promise<void>
+  stop(): void
+  /** Replays a failure as the learner's own run, and shows the moment at which it fails. */
+  open(cause: string): Promise<void>
+  /** Repeats a failure on the present files, and opens the run. */
+  retry(cause: string): Promise<void>
+  /** Writes a check for the project's services into checks/, and shows it. */
+  newCheck(): void
+}
+
+export type BreaksStore = StoreApi<BreaksState>
+
+/** Whether the files differ from those of a run. */
+export const isEditedSince = (run: RunRequest, files: Readonly<Files>): boolean =>
+  Object.keys(editsOf(run.files, files)).length > 0

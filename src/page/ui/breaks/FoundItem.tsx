@@ -1,0 +1,62 @@
+import { Crosshair, RotateCw } from 'lucide-react'
+import type { Finding } from '../../../contract/swarm.ts'
+import { countText } from '../../../views/reducers/units.ts'
+import type { BreaksStore, Found } from '../../stores/breaks/state.ts'
+import { Button, Mark } from '../design/index.ts'
+import { TextWithLinks } from '../panels/parts/TextWithLinks.tsx'
+import styles from './Breaks.module.css'
+
+/** What usually lies behind each kind of failure, if a fault has caused it. */
+const ADVICE: Partial<Record<Finding['rule'], string>> = {
+  unhandled: 'Status 500 means that nothing handled an exception. Catch it, then retry or respond with 503.',
+  ended: 'Handle the error in its log, or give the service a restart policy.',
+  down: 'Its log shows what it is waiting for.',
+  unanswered: 'Look for a call without a timeout.',
+  recovery: 'Look for a broken connection that is never replaced.',
+}
+const RETRIED: Record<NonNullable<Found['retried']>, string> = {
+  trying: 'Trying it on your present code…',
+  gone: 'Fixed: the same faults no longer break it.',
+  changed: 'This failure is gone, but the same run now fails in another way.',
+  still: 'It still fails.',
+}
+
+/** One failure. `isStale`: the files have changed since it was found. */
+export function FoundItem({ found, isStale, breaks }: { found: Found; isStale: boolean; breaks: BreaksStore }) {
+  const { finding, count, isShortest, retried } = found
+  const { cause, title, story, rule, drawn } = finding
+  const { open, retry } = breaks.getState()
+  const isGone = retried === 'gone' || retried === 'changed'
+  return (
+    <div role="listitem" className={styles.found} data-gone={isGone}>
+      <h3>
+        <TextWithLinks text={title} />
+      </h3>
+      <p>{story}</p>
+      {!isGone && drawn.length > 0 && rule in ADVICE && <p className={styles.soft}>{ADVICE[rule]}</p>}
+      <p role="status" className={retried === null ? 'visually-hidden' : styles.verdict}>
+        {retried !== null && retried !== 'trying' && (
+          <Mark meaning={retried === 'gone' ? 'healthy' : 'failed'} size={10} />
+        )}
+        {retried !== null && RETRIED[retried]}
+      </p>
+      <div className={styles.actions}>
+        <Button
+          size="sm"
+          variant={isStale && retried === null ? 'primary' : 'secondary'}
+          icon={isStale ? <RotateCw aria-hidden /> : <Crosshair aria-hidden />}
+          aria-description={title}
+          onPress={() => void (isStale ? retry(cause) : open(cause))}
+        >
+          {isStale ? 'Try it again' : 'Open the run'}
+        </Button>
+        {drawn.length > 0 && (
+          <span className={styles.soft}>
+            Seen in {countText(count, 'run')}
+            {!isShortest && ', not shortened yet'}
+          </span>
+        )}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,132 @@
+import { useStore } from 'zustand/react'
+import { servicesIn } from '../../../contract/folder.ts'
+import type { SwarmPlan } from '../../../contract/swarm.ts'
+import { countText } from '../../../views/reducers/units.ts'
+import { isEditedSince, type BreaksState, type BreaksStore } from '../../stores/breaks/state.ts'
+import { useWorkspace } from '../../stores/index.ts'
+import { Button, Mark } from '../design/index.ts'
+import { TextWithLinks } from '../panels/parts/TextWithLinks.tsx'
+import { FoundItem } from './FoundItem.tsx'
+import styles from './Breaks.module.css'
+
+const PHASES: Record<BreaksState['phase'], string> = {
+  checking: 'Running your checks',
+  starting: 'Starting your services',
+  searching: 'Searching',
+  shrinking: 'Shortening a failing run',
+}
+const SOURCES: Record<SwarmPlan['sources'][number], string> = {
+  file: 'swarm.yaml',
+  sent: 'what you have sent',
+  checks: 'your checks',
+  openapi: 'the services’ OpenAPI descriptions',
+  root: 'the services’ root addresses',
+}
+const LIST = new Intl.ListFormat('en-GB')
+
+/** The progress of a search, what it has found, and what it has tried. */
+export function SearchReport({ breaks }: { breaks: BreaksStore }) {
+  const state = useStore(breaks)
+  const { status, phase, failure, plan, searched, runs, budget, faults, found } = state
+  const files = servicesIn(useWorkspace((workspace) => workspace.files))
+  const isOver = status === 'done' || status === 'stopped'
+  const isStale = searched !== null && isEditedSince(searched, files)
+  const counts = `${countText(runs, 'run')}, ${countText(faults.length, 'fault')}`
+  return (
+    <>
+      <p role="status" className={status === 'idle' ? 'visually-hidden' : styles.verdict}>
+        {(isOver || found.length > 0) && <Mark meaning={meaningOf(state)} size={10} />}
+        {verdictOf(state)}
+      </p>
+      {status === 'searching' && (
+        <div className={styles.progress}>
+          <progress aria-label="Search" {...(runs === 0 ? {} : { value: runs, max: budget })} />
+          <span className={styles.soft}>
+            {PHASES[phase]}
+            {runs > 0 ? `: ${counts}` : '…'}
+          </span>
+        </div>
+      )}
+      {failure !== null && (
+        <p role="alert">
+          <b>{failure.title}.</b> <TextWithLinks text={`${failure.detail} ${failure.help}`} />
+        </p>
+      )}
+      {plan !== null && plan.failedChecks.length > 0 && (
+        <p>
+          Even without random faults, {plan.failedChecks.length === 1 ? 'a check fails' : 'checks fail'}:{' '}
+          {LIST.format(plan.failedChecks.map((title) => `“${title}”`))}. Press Check to see why.
+        </p>
+      )}
+      {found.length > 0 && (
+        <div role="list" aria-label="Failures" className={styles.list}>
+          {found.map((one) => (
+            <FoundItem key={one.finding.cause} found={one} isStale={isEditedSince(one.run, files)} breaks={breaks} />
+          ))}
+        </div>
+      )}
+      {isOver && plan !== null && (
+        <>
+          <Tried state={state} plan={plan} counts={counts} />
+          {isStale ? (
+            <p className={styles.soft}>You have edited your files since this search.</p>
+          ) : (
+            (runs > 0 || status === 'stopped') && (
+              <Button size="sm" onPress={() => void state.searchLonger()}>
+                Search longer
+              </Button>
+            )
+          )}
+        </>
+      )}
+    </>
+  )
+}
+
+const meaningOf = ({ found, runs, plan }: BreaksState) =>
+  found.length > 0 ? 'failed' : runs === 0 || plan?.failedChecks.length ? 'degraded' : 'healthy'
+
+/** Changes only when there is news, because screen readers announce it. */
+function verdictOf({ status, found, runs }: BreaksState): string {
+  if (status === 'idle') return ''
+  if (found[0]?.finding.drawn.length === 0) return 'Your project fails without any fault.'
+  if (found.length > 0) return `Found ${countText(found.length, 'way')} to break it.`
+  if (status === 'searching') return 'No failure so far.'
+  return runs === 0 ? 'Stopped before the first run.' : `Nothing broke in ${countText(runs, 'run')}.`
+}
+
+function Tried({
+  state: { faults, found, runs },
+  plan,
+  counts,
+}: {
+  state: BreaksState
+  plan: SwarmPlan
+  counts: string
+}) {
+  const { scenario, sources, notes } = plan
+  if (runs === 0) return null
+  const requests = new Set(scenario.requests.map(({ request }) => `${request.method} ${request.url}`))
+  const kinds = [...Map.groupBy(faults, (type) => type)].sort(([, a], [, b]) => b.length - a.length)
+  return (
+    <details className={styles.tried} open={found.length === 0}>
+      <summary>What was tried: {counts}</summary>
+      <p>
+        {requests.size === 0
+          ? 'No request was sent, because none was found. Send one yourself, then search again.'
+          : `Requests, from ${LIST.format(sources.map((source) => SOURCES[source]))}: ${[...requests].join(', ')}.`}
+      </p>
+      {notes.map((note) => (
+        <p key={note}>{note}</p>
+      ))}
+      <p>Faults: {kinds.map(([type, all]) => `${type} (${all.length})`).join(', ')}.</p>
+      <p>
+        A run fails if a service exits or does not recover, or if a request gets{' '}
+        {scenario.unhandled ? 'status 500 or ' : ''}no response.{' '}
+        {scenario.invariants.length === 0
+          ? 'Wrong or lost data goes unnoticed unless a check or an invariant in swarm.yaml looks for it.'
+          : `It also fails if it breaks an invariant of swarm.yaml.`}
+      </p>
+    </details>
+  )
+}

@@ -1,0 +1,73 @@
+import { CAREFUL_ORDERS, CARELESS_SHOP } from '../runtime/careless-shop.ts'
+import { violations } from './axe.ts'
+import { withPicker } from './folder-picker.ts'
+import { code, editorReady, LAPTOP, openFile, replaceFile, SLOW } from './page.ts'
+import { expect, test, type Page } from './test.ts'
+
+test.use({ viewport: LAPTOP })
+/** A whole search takes at most a minute after the lab has started, and the start may be slow. */
+const SEARCH = { timeout: 2 * SLOW.timeout }
+
+async function openShop(page: Page) {
+  await withPicker(page, CARELESS_SHOP)
+  await page.getByRole('button', { name: 'Choose a folder' }).click()
+  await editorReady(page)
+  return page.getByRole('region', { name: 'Checks', exact: true })
+}
+
+test('[PG19] [PG20] a planted bug is found, opened, fixed, and then not found', async ({ page }) => {
+  test.setTimeout(600_000)
+  const section = await openShop(page)
+  await section.getByRole('button', { name: 'Find what breaks' }).click()
+  const failure = section.getByRole('list', { name: 'Failures' }).getByRole('listitem')
+  await expect(failure.getByRole('heading')).toHaveText('POST /orders got 500 Internal Server Error', SEARCH)
+  await expect(page.getByText('orders raised an exception')).toBeVisible(SEARCH)
+  await expect(failure).toContainText(/stock.* POST \/orders was sent/)
+  expect(await violations(page)).toEqual([])
+
+  await openFile(page, 'orders/main.py')
+  await replaceFile(page, CAREFUL_ORDERS)
+  await failure.getByRole('button', { name: 'Try it again' }).click()
+  await expect(failure).toContainText('Fixed: the same faults no longer break it.', SEARCH)
+  await expect(page.getByRole('tabpanel').getByText('stock is unavailable')).toBeVisible(SLOW)
+
+  await section.getByRole('button', { name: 'Find what breaks' }).click()
+  await expect(section.getByText(/^Nothing broke in \d+ runs/)).toBeVisible(SEARCH)
+  await expect(section).toContainText('OpenAPI descriptions: POST http://orders:8001/orders')
+  await section.getByRole('button', { name: 'Search longer' }).click()
+  await section.getByRole('button', { name: 'Stop searching' }).click()
+  await expect(section.getByRole('button', { name: 'Search longer' })).toBeVisible()
+})
+
+test('[PG18] a new check passes without points, and mistakes in it are explained', async ({ page }) => {
+  test.setTimeout(400_000)
+  const section = await openShop(page)
+  const check = page.getByRole('button', { name: 'Check', exact: true }).first()
+  const panel = page.getByRole('tabpanel', { name: /^Check/ })
+  const checkWith = async (text: string) => {
+    await openFile(page, 'checks/test_project.py')
+    await replaceFile(page, text)
+    await check.click()
+  }
+  await section.getByRole('button', { name: 'New check' }).click()
+  await expect(section).toContainText('2 checks in test_project.py')
+  await check.click()
+  await expect(panel).toContainText('All checks pass', SLOW)
+  await expect(page.locator('body')).not.toContainText(/\d points?\b|instructor/)
+
+  await checkWith('def test_broken(lab:\n    pass\n')
+  await expect(panel).toContainText('SyntaxError', SLOW)
+  await checkWith('from orders.main import app\n\ndef test_app():\n    assert app\n')
+  await expect(panel).toContainText('cannot import their code', SLOW)
+  await checkWith('def test_sum():\n    assert 1 + 1 == 3\n')
+  await expect(panel).toContainText('0 of 1 check pass', SLOW)
+
+  await openFile(page, 'checks/test_project.py')
+  await replaceFile(page, 'from faultline.lab import Lab\n\ndef test_it(lab: Lab):\n    lab.wait_')
+  await expect(code(page)).toContainText('lab.wait_')
+  await expect(async () => {
+    await page.keyboard.press('Escape')
+    await page.keyboard.press('Control+Space')
+    await expect(page.locator('.suggest-widget')).toContainText('wait_ready')
+  }).toPass(SLOW)
+})

@@ -1,0 +1,163 @@
+import { describe, expect, it, vi } from 'vitest'
+import { DEFAULT_SCENARIO } from '../../../src/checks/explore/scenario.ts'
+import type { SwarmListener } from '../../../src/contract/runtime.ts'
+import type { Finding, SwarmRequest } from '../../../src/contract/swarm.ts'
+import { readSwarmFile } from '../../../src/page/app/swarm-file.ts'
+import { createStores } from '../../../src/page/stores/index.ts'
+import { fakeBrowser, lesson, settle } from './fakes.ts'
+
+const FILES = { 'compose.yaml': 'services: {}\n', 'orders/main.py': 'app = 1\n' }
+const PLAN = { scenario: DEFAULT_SCENARIO, sources: [], failedChecks: [], notes: [] }
+const CRASH = { at: 0, kind: 'crash', id: 'swarm-1', process: 'payments', restartAfter: 1 } as const
+const FINDING: Finding = {
+  cause: 'ended: orders',
+  rule: 'ended',
+  title: 'orders ended with code 1',
+  story: 'payments crashed.',
+  seed: 2,
+  drawn: [CRASH],
+  trial: { faults: [CRASH], requests: [] },
+  recording: {
+    seed: 0,
+    commands: [{ t: 5, step: 1, command: { type: 'crash', process: 'payments' } }],
+    until: 9,
+    moment: { seq: 0, t: 7 },
+  },
+}
+const ORDER = {
+  method: 'POST',
+  url: 'http://orders:8001/orders',
+  headers: [['Content-Type', 'application/json']] as [string, string][],
+  body: '{"item":"a: \\"b\\"", "gift": true,\n"id": 12345678901234567890}',
+}
+
+async function openProject(files: Record<string, string> = FILES) {
+  const { ports, runtime } = fakeBrowser().tab()
+  const swarms: (SwarmRequest & SwarmListener & { end(): void })[] = []
+  runtime.swarm = (request, listener) => new Promise((end) => void swarms.push({ ...request, ...listener, end }))
+  const app = createStores(
+    { cards: [], loadLesson: async () => lesson },
+    { ...ports, readSwarmFile: async (...given) => readSwarmFile(...given) },
+  )
+  const stores = await app.openProject(await (await app.projects()).create({ name: 'Shop', files }))
+  await vi.waitUntil(() => stores.run.getState().status === 'running', { interval: 1 })
+  const breaks = (await stores.breaks!()).getState
+  /** Returns the task that an action gives to the runtime. */
+  const swarmOf = async (action: Promise<void>) => {
+    const before = swarms.length
+    await Promise.race([action, vi.waitUntil(() => swarms.length > before, { interval: 1 })])
+    return swarms.at(-1)!
+  }
+  const search = async () => {
+    const swarm = await swarmOf(breaks().search())
+    swarm.news({ kind: 'planned', plan: PLAN })
+    return swarm
+  }
+  const sendOrder = async (id: string, status: number) => {
+    await stores.run.getState().start()
+    const ends = { t: 1, process: 'orders', exchange: 1, conn: 1, from: 'orders', to: 'client', sent: 0 }
+    runtime
+      .last()
+      .emit(
+        { kind: 'command', t: 0, process: '', step: 0, command: { type: 'http', request: { ...ORDER, id } } },
+        { ...ends, kind: 'http.response', request: id, status, headers: [], body: { text: '', size: 0 } },
+      )
+  }
+  return { ...stores, runtime, breaks, swarmOf, search, sendOrder }
+}
+
+describe('[PG18] a new check', () => {
+  it('repeats the requests that were sent, also in an earlier run', async () => {
+    const { breaks, workspace, run, sendOrder } = await openProject()
+    await sendOrder('mine', 201)
+    await run.getState().start()
+    breaks().newCheck()
+    const { files, active } = workspace.getState()
+    expect(files[active]).toContain(
+      '    response = lab.post("http://orders:8001/orders", json={"item": "a: \\"b\\"", "gift": True, "id": 12345678901234567890})\n    assert response.status == 201',
+    )
+  })
+
+  it('calls each service if only a swarm has sent requests, and overwrites nothing', async () => {
+    const { breaks, workspace, sendOrder } = await openProject({ ...FILES, 'checks/test_project.py': '# mine' })
+    await sendOrder('request-1', 500)
+    breaks().newCheck()
+    const { files } = workspace.getState()
+    expect(files['checks/test_project.py']).toBe('# mine')
+    expect(files['checks/test_project_2.py']).toContain('lab.get("http://payments:8001/")')
+  })
+})
+
+describe('[PG19] a search', () => {
+  it('counts its runs, ignores news after Stop, and continues with the next seed', async () => {
+    const { breaks, search, swarmOf, sendOrder } = await openProject()
+    await sendOrder('mine', 201)
+    const swarm = await search()
+    expect(swarm.task).toMatchObject({ firstSeed: 1, sent: [ORDER] })
+    swarm.news({ kind: 'ran', seed: 1, faults: ['crash', 'dns'], cause: FINDING.cause })
+    swarm.news({ kind: 'found', finding: FINDING, isShortest: false })
+    swarm.news({ kind: 'ran', seed: 2, faults: ['crash'], cause: FINDING.cause })
+    breaks().stop()
+    swarm.news({ kind: 'ran', seed: 3, faults: ['hang'], cause: null })
+    expect(swarm.signal?.aborted).toBe(true)
+    expect(breaks()).toMatchObject({
+      status: 'stopped',
+      runs: 2,
+      faults: ['crash', 'dns', 'crash'],
+      found: [{ count: 2 }],
+    })
+
+    const longer = await swarmOf(breaks().searchLonger())
+    expect(longer.task).toMatchObject({ firstSeed: 3, known: [FINDING.cause], scenario: PLAN.scenario })
+    longer.end()
+    await settle()
+    expect(breaks().status).toBe('done')
+  })
+
+  it('names the line of a mistake in swarm.yaml', async () => {
+    const { breaks } = await openProject({ ...FILES, 'swarm.yaml': 'for: 5s\ncrash: [ordres]\n' })
+    await breaks().search()
+    expect(breaks()).toMatchObject({
+      status: 'idle',
+      failure: { title: 'Fix swarm.yaml first', detail: 'swarm.yaml:2: there is no service ordres.' },
+    })
+  })
+
+  it('ends when the project is closed', async () => {
+    const { search, dispose } = await openProject()
+    const swarm = await search()
+    await dispose()
+    expect(swarm.signal?.aborted).toBe(true)
+  })
+})
+
+describe('[PG20] a failure', () => {
+  it('opens as the learner’s run, paused at its moment, and the next run is not paused', async () => {
+    const { search, runtime, run, ui } = await openProject()
+    ;(await search()).news({ kind: 'found', finding: FINDING, isShortest: true })
+    await vi.waitUntil(() => run.getState().pace.mode === 'until', { interval: 1 })
+    expect(runtime.last().request).toMatchObject({ seed: 0, commands: FINDING.recording.commands })
+    runtime.last().emit({ kind: 'process.exit', t: 7, process: 'orders', code: 1, cause: 'error', detail: '' })
+    runtime.last().clock(9, { mode: 'paused' })
+    await settle()
+    expect(run.getState().status).toBe('paused')
+    expect(ui.getState()).toMatchObject({ panel: 'logs', selectedProcess: 'orders', selectedSeq: 0, cursor: 7 })
+
+    await run.getState().start()
+    expect(run.getState().status).toBe('running')
+  })
+
+  it('does not replace the run of a learner who has gone on editing, and is tried again on the new code', async () => {
+    const { breaks, search, swarmOf, runtime, workspace } = await openProject()
+    const swarm = await search()
+    workspace.getState().edit('orders/main.py', 'app = 2\n')
+    swarm.news({ kind: 'found', finding: FINDING, isShortest: true })
+    await settle()
+    expect(runtime.last().request.commands).toEqual([])
+
+    const retry = await swarmOf(breaks().retry(FINDING.cause))
+    expect(retry.run.files['orders/main.py']).toBe('app = 2\n')
+    retry.news({ kind: 'failed-again', finding: { ...FINDING, cause: 'down: orders' } })
+    expect(breaks().found.map(({ retried }) => retried)).toEqual(['changed', null])
+  })
+})
