@@ -104,7 +104,8 @@ class Samples {
     if (type === 'integer' || type === 'number') return numberIn(schema)
     if (type === 'array') {
       const items: unknown[] = []
-      while (items.length < lengthIn(schema, 'Items', 1) && this.#left > 0) items.push(this.of(schema['items'], depth + 1))
+      while (items.length < lengthIn(schema, 'Items', 1) && this.#left > 0)
+        items.push(this.of(schema['items'], depth + 1))
       return items
     }
     if (type === 'object' || 'properties' in schema) {

@@ -182,14 +182,15 @@ export function createBreaks(
           async (swarm) => {
             const on = await presentRun()
             await swarm(on, { kind: 'retry', scenario: plan.scenario, finding }, (news) => {
-              if (news.kind === 'passed') {
-                change(cause, { retried: 'gone' })
-                void showRecording(news.recording, on, run, ui)
-              } else if (news.kind === 'failed-again') {
-                record(news.finding, on, true)
-                change(cause, { retried: news.finding.cause === cause ? 'still' : 'changed' })
-                void get().open(news.finding.cause)
+              if (news.kind === 'failed-again') record(news.finding, on, true)
+              else if (news.kind !== 'passed') return
+              if (news.kind === 'failed-again' && news.finding.cause === cause) change(cause, { retried: 'still' })
+              else {
+                const { recording } = news.kind === 'passed' ? news : news.finding
+                const retried = news.kind === 'passed' ? 'gone' : 'changed'
+                change(cause, { retried, run: on, finding: { ...finding, recording } })
               }
+              void get().open(cause)
             })
           },
         )

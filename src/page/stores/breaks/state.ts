@@ -6,7 +6,7 @@ import type { Failure } from '../run-failures.ts'
 /** One way in which the project has failed. */
 export interface Found {
   finding: Finding
-  /** The files and the lab on which it failed. */
+  /** The files and the lab of the finding's recording: those on which it was found, or last tried again. */
   run: RunRequest
   /** How many of the search's runs failed in this way. */
   count: number

@@ -23,7 +23,9 @@ const RETRIED: Record<NonNullable<Found['retried']>, string> = {
 
 /** One failure. `isStale`: the files have changed since it was found. */
 export function FoundItem({ found, isStale, breaks }: { found: Found; isStale: boolean; breaks: BreaksStore }) {
-  const { finding, count, isShortest, retried } = found
+  const { finding, count, isShortest } = found
+  // The result of a retry says nothing about later edits.
+  const retried = isStale && found.retried !== 'trying' ? null : found.retried
   const { cause, title, story, rule, drawn } = finding
   const { open, retry } = breaks.getState()
   const isGone = retried === 'gone' || retried === 'changed'

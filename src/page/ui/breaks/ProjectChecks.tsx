@@ -38,7 +38,7 @@ function Section({ breaks }: { breaks: BreaksStore }) {
           {isSearching ? 'Stop searching' : 'Find what breaks'}
         </Button>
       </div>
-      {!isUsed && <p className={styles.soft}>Injects random faults, and opens the shortest run that fails.</p>}
+      {!isUsed && <p className={styles.soft}>Random faults find what your checks miss.</p>}
       <SearchReport breaks={breaks} />
     </section>
   )

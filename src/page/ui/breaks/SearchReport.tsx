@@ -31,12 +31,13 @@ export function SearchReport({ breaks }: { breaks: BreaksStore }) {
   const files = servicesIn(useWorkspace((workspace) => workspace.files))
   const isOver = status === 'done' || status === 'stopped'
   const isStale = searched !== null && isEditedSince(searched, files)
+  const isFixed = found.length > 0 && found.every((one) => one.retried === 'gone' && !isEditedSince(one.run, files))
   const counts = `${countText(runs, 'run')}, ${countText(faults.length, 'fault')}`
   return (
     <>
       <p role="status" className={status === 'idle' ? 'visually-hidden' : styles.verdict}>
-        {(isOver || found.length > 0) && <Mark meaning={meaningOf(state)} size={10} />}
-        {verdictOf(state)}
+        {(isOver || found.length > 0) && <Mark meaning={isFixed ? 'healthy' : meaningOf(state)} size={10} />}
+        {isFixed ? 'Nothing that was found still fails. Search again for more.' : verdictOf(state)}
       </p>
       {status === 'searching' && (
         <div className={styles.progress}>
