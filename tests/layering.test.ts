@@ -39,8 +39,8 @@ const MAY_IMPORT: Record<string, string[] | 'all of src'> = {
   'runtime/host': ['lab', 'runtime'],
   'page/folder': [],
   'page/mocks': [],
-  'page/stores': ['protocols/http', 'course/sitting', 'views/reducers'],
-  'page/ui': ['course/sitting', 'page/stores', 'views'],
+  'page/stores': ['protocols/http', 'course/certify', 'course/sitting', 'views/reducers'],
+  'page/ui': ['course/certify', 'course/sitting', 'page/stores', 'views'],
   'page/app': 'all of src',
   cli: 'all of src',
 }

@@ -54,6 +54,10 @@ export interface Lesson {
   reports?: string
 }
 
+/** [A17] Whom a course's site is for. Only learners in a class read about instructors. */
+export const AUDIENCES = ['class', 'self-study'] as const
+export type Audience = (typeof AUDIENCES)[number]
+
 /** Where a lab can run: in the page's own sandbox, or in a WebContainer. */
 export type RuntimeKind = 'local' | 'webcontainer'
 
@@ -79,6 +83,8 @@ export type LessonCard = Pick<
 > & {
   /** The lesson is a drill or an exam. */
   isSitting?: true
+  /** It is an exam with a certificate of its own. */
+  isExam?: true
   /** The incident of the day is drawn from this lesson. */
   daily?: true
   /** How many of its checks are guards, if any. */

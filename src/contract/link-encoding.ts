@@ -12,7 +12,7 @@ const VERSION = 1
 /** The maximum length in characters. Browsers accept far more, but programs that pass links on do not. */
 export const MAX_LINK_LENGTH = 32_000
 /** The most bytes that a link may unpack to. */
-const LARGEST = 4 * 1024 * 1024
+export const LARGEST = 4 * 1024 * 1024
 const PACKED_CHUNK = 4096
 
 /** The reason why a link cannot be opened or made, and the way out. */
@@ -86,7 +86,7 @@ function parse(text: string): unknown {
 }
 
 /** Stops at the size limit, so that a short link cannot fill the memory. */
-function unpack(packed: string): string {
+export function unpack(packed: string): string {
   const bytes = fromBase64Url(packed)
   const parts: Uint8Array[] = []
   let size = 0
@@ -106,7 +106,7 @@ function unpack(packed: string): string {
   return strFromU8(concat(parts))
 }
 
-function toBase64Url(bytes: Uint8Array): string {
+export function toBase64Url(bytes: Uint8Array): string {
   let text = ''
   for (const byte of bytes) text += String.fromCharCode(byte)
   return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')

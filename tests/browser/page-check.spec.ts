@@ -22,7 +22,8 @@ test('the starter fails with a reason and a hint, the solution passes, also whil
   await page.keyboard.insertText('\napp.get("/orders")(lambda: {"orders": ORDERS})')
   await check(page).click()
   await expect(page.getByText('All checks pass').first()).toBeVisible(SLOW)
-  await expect(page.getByText('For a grade, your instructor runs the same checks on your files.')).toBeVisible()
+  // [A17]
+  await expect(page.getByText(/instructor/)).toHaveCount(0)
 })
 
 test('a check that fails leads to the moment in its own world', async ({ page }) => {

@@ -48,6 +48,7 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
   },
   'grades-read': { grades: ['src/cli/certify/results-file.ts', 'resultsSchema'] },
   evidence: { evidence: ['src/cli/grade/evidence.ts', 'evidenceSchema'] },
+  'self-study': { certificate: ['src/course/certify/self-study/evidence.ts', 'evidenceSchema'] },
   issuer: {
     'issuer.yaml': ['src/cli/certify/issuer-settings.ts', 'issuerSchema'],
     'issuer.json': ['src/cli/certify/issuer-folder.ts', 'trustedIssuerSchema'],

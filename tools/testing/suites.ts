@@ -319,6 +319,11 @@ export const SUITES: Suite[] = [
     dependsOn: [...PAGE, 'src/cli/lms', 'src/cli/site', 'src/course/lesson', 'tools/build.ts'],
   },
   {
+    name: 'browser-certificate',
+    files: ['tests/browser/certificate.spec.ts'],
+    dependsOn: [...LAB, ...PAGE, 'src/cli/site', 'src/course'],
+  },
+  {
     name: 'browser-chosen-site',
     files: ['tests/browser/chosen-site.spec.ts'],
     dependsOn: [...PAGE, 'lessons', 'src/cli/lms', 'src/cli/site', 'src/course/lesson', 'tools/build.ts'],

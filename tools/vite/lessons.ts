@@ -63,7 +63,7 @@ export function lessons(root = ROOT): Plugin {
             for (const [file, content] of Object.entries(images))
               this.emitFile({ type: 'asset', fileName: `lessons/${lesson.id}/${file}`, source: bytesOf(content) })
         if (problems.length > 0) this.warn(`The lessons have problems:\n${problems.join('\n')}`)
-        return indexModule(all, (await about()).summary ?? '', await versionsOf(root, all))
+        return indexModule(all, await about(), await versionsOf(root, all))
       }
       const found = all.find((one) => one.lesson.id === id.slice(LESSON.length + 1))
       if (!found) this.error(`There is no lesson ${id.slice(LESSON.length + 1)}`)
@@ -112,7 +112,11 @@ async function versionsOf(root: string, all: LessonOnDisk[]): Promise<SiteVersio
 const describe = (folder: string, problem: SourceProblem): string =>
   `  ${path.posix.join('lessons', folder, problem.file)}:${problem.line}: ${problem.key === '' ? '' : `${problem.key}: `}${problem.message}. ${problem.help}`
 
-function indexModule(all: LessonOnDisk[], summary: string, versions: SiteVersions): string {
+function indexModule(
+  all: LessonOnDisk[],
+  { summary = '', audience }: Course['settings'],
+  versions: SiteVersions,
+): string {
   const chunks = all.map(
     ({ lesson }) => `  ${JSON.stringify(lesson.id)}: () => import(${JSON.stringify(LESSON + lesson.id)}),`,
   )
@@ -121,6 +125,7 @@ function indexModule(all: LessonOnDisk[], summary: string, versions: SiteVersion
     .filter(([, file]) => fs.existsSync(file))
   return `
 export const summary = ${JSON.stringify(summary)}
+export const audience = ${JSON.stringify(audience)}
 export const versions = ${JSON.stringify(versions)}
 export const worlds = {${worlds.map(([id, file]) => `${JSON.stringify(id)}: () => import(${JSON.stringify(file)})`).join(', ')}}
 export const title = ${JSON.stringify(all.find(({ lesson }) => lesson.course !== undefined)?.lesson.course ?? '')}

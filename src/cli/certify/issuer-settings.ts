@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import * as z from 'zod'
 import type { SourceProblem } from '../../contract/lab.ts'
+import type { Colours } from '../../course/certify/html-page.ts'
 import { contrast, parseHex, toHex } from '../../course/lesson/colour.ts'
 import { readYaml } from '../../course/lesson/yaml.ts'
 import { UsageError } from '../errors.ts'
@@ -67,13 +68,6 @@ export async function readPicture(file: string, source: string): Promise<Picture
     PICTURE_TYPES.find(({ pattern }) => pattern.test(bytes.toString('latin1'))) ??
     refuse('is not a complete SVG, PNG or JPEG picture. Export it in one of these formats.')
   return { bytes, extension, dataUrl: `data:${type};base64,${bytes.toString('base64')}` }
-}
-
-/** `main` and `deep` can be read on white, and `light` on a dark page. */
-export interface Colours {
-  main: string
-  deep: string
-  light: string
 }
 
 export function coloursOf(colour = '#24427a'): Colours {

@@ -1,6 +1,7 @@
 import type { TrustedIssuer } from '../../course/certify/check-badge.ts'
 import { withoutTypes } from '../strip-types.ts'
-import { htmlPage, safe, sourceOf } from './html.ts'
+import { safe } from '../../course/certify/html-page.ts'
+import { htmlPage, sourceOf } from './html.ts'
 import type { Branding, IssuerSettings } from './issuer-settings.ts'
 
 /** These files import only each other. They share one scope in the page, so their top-level names must differ. */

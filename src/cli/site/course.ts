@@ -73,6 +73,7 @@ export async function siteCourse(root: string, { some, solutions = true }: SiteO
   const inPage = {
     title: course.title ?? '',
     summary: course.summary ?? '',
+    audience: course.audience,
     cards: whole.map(({ lesson }) => cardOf(lesson)),
     lessons,
     worlds,

@@ -14,8 +14,11 @@ const digestOf = async (text: string): Promise<Uint8Array<ArrayBuffer>> =>
 const grouped = (digits: string): string => digits.match(/.{5}/g)!.join('-')
 
 /** Such as 7K2QD-M9X4B-0TRWA-5HC3E. */
-export async function numberOf(token: string): Promise<string> {
-  const bits = [...(await digestOf(token))].map((byte) => byte.toString(2).padStart(8, '0')).join('')
+export const numberOf = async (token: string): Promise<string> => numberFrom(await digestOf(token))
+
+/** Writes the first 100 bits of a digest as a certificate's number. */
+export function numberFrom(digest: Uint8Array): string {
+  const bits = [...digest].map((byte) => byte.toString(2).padStart(8, '0')).join('')
   return grouped(bits.slice(0, 100).replace(/.{5}/g, (five) => DIGITS[Number.parseInt(five, 2)]!))
 }
 

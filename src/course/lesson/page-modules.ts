@@ -23,6 +23,7 @@ export const cardOf = ({
   minutes,
   points,
   ...(sitting ? { isSitting: true } : {}),
+  ...(sitting?.badge ? { isExam: true } : {}),
   ...(sitting?.daily ? { daily: true } : {}),
   ...(introduces ? { introduces } : {}),
   ...(guards?.length ? { guardCount: guards.length } : {}),

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { AUDIENCES } from '../../contract/lesson.ts'
 import { faultScopeSchema, faultSpecSchema } from '../../contract/faults.ts'
 import { ADVANCED_CONTROLS, LAYOUTS } from '../../contract/workbench.ts'
 import { parseHex, toHex } from './colour.ts'
@@ -252,6 +253,13 @@ export const courseSchema = z.strictObject({
     .optional()
     .describe(
       'The colour of links and buttons, in quotes: "#8b1a1a". Each theme gets the nearest shade that people can read',
+    ),
+  audience: z
+    .enum(AUDIENCES)
+    .optional()
+    .describe(
+      'With `class`, the page tells learners what to submit to their instructor. With `self-study`, it mentions none. ' +
+        'By default `class` if the course has a `title`',
     ),
   guards: z
     .boolean()

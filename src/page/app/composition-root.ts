@@ -1,4 +1,4 @@
-import { cards, loadLesson as lessonOf, summary, title, versions, worlds } from 'virtual:lessons'
+import { audience, cards, loadLesson as lessonOf, summary, title, versions, worlds } from 'virtual:lessons'
 import packages from 'virtual:packages'
 import type { FileContent, Files } from '../../contract/files.ts'
 import { PACKAGE_LIST } from '../../contract/lab.ts'
@@ -141,6 +141,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
         host === null ? runtime : lazyRuntime(() => ownRuntime(null)),
       ),
     importProject: async (source, watcher) => (await import('./import/in-page.ts')).importInPage(source, watcher),
+    verifier: { loadLesson, newSandbox: () => lazyRuntime(() => ownRuntime(null)) },
     versions,
     tabs: openTabChannel(owner),
     platform: platform?.store,
@@ -148,7 +149,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     now: () => Date.now(),
     newId,
   }
-  const stores = createStores({ title, summary, cards, loadLesson: loadOwn, loadGlossary, loadTexts }, ports)
+  const stores = createStores({ title, summary, audience, cards, loadLesson: loadOwn, loadGlossary, loadTexts }, ports)
   await platform?.follow(cards, stores.progress, { ...ports, tabs: openTabChannel(owner), variantsOf })
   return stores
 }

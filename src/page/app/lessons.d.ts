@@ -8,6 +8,7 @@ declare module 'virtual:lessons' {
   export const title: string
   /** Describes the course in a sentence; '' if it has no description. */
   export const summary: string
+  export const audience: import('../../contract/lesson.ts').Audience | undefined
   export const versions: import('../../contract/sitting.ts').SiteVersions | undefined
   export const cards: LessonCard[]
   export function loadLesson(id: string): Promise<LessonInPage>

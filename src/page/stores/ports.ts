@@ -96,6 +96,8 @@ export interface StorePorts {
   selfTest?(): Promise<SelfTest>
   /** Reads a project from a zip, a folder or GitHub. Loaded when first used. */
   importProject?: ImportProject
+  /** Without it, there are no certificates of self-study. */
+  verifier?: VerifierPorts
   /** What the site was built from. */
   versions?: SiteVersions | undefined
   timers: Timers
@@ -103,6 +105,14 @@ export interface StorePorts {
   now(): number
   /** Returns a unique id for a run, a request or a tab. */
   newId(): string
+}
+
+/** What it takes to grade a stranger's work without touching the learner's own. */
+export interface VerifierPorts {
+  /** `choose` selects the variant, if the lesson has several. The choice is not stored. */
+  loadLesson(id: string, choose: (variants: readonly Lesson[]) => Promise<number>): Promise<Lesson>
+  /** A sandbox of its own in this tab, wherever the learner's labs run. Disposing of it ends its work at once. */
+  newSandbox(): SandboxRuntime
 }
 
 /** The parts of the learner's run that an experiment needs. */

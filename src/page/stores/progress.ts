@@ -22,7 +22,7 @@ export interface ProgressState {
 
 export type ProgressStore = StoreApi<ProgressState>
 
-/** The learner's best result in each lesson. It is advisory: only the instructor's own grading counts. */
+/** The learner's best result in each lesson. The learner can change it, so a grade or a certificate is graded again. */
 export function createProgress(
   storage: ProgressStorage,
   now: () => number,

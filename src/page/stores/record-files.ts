@@ -37,6 +37,6 @@ export async function recordOf(
   return {
     ...files,
     'record.json': `${JSON.stringify({ format: 'faultline-record', version: 1, name, lessons }, null, 2)}\n`,
-    'README.txt': `The work of ${name === '' ? 'a learner' : name}, as it passed all checks in their browser.\n\nA learner can change what their browser shows, so grade the work again.\nPut the zips of a class into a folder, and run in the folder of the course:\n\nnpx faultline grade FOLDER --out results\n\nOr unpack this one there, and run:\n\n${commands.join('\n')}\n\nrecord.json lists the checks that passed. The same files, lesson and\nlibraries give the same hashes: faultline test DIR --json prints them.\n`,
+    'README.txt': `The work of ${name === '' ? 'a learner' : name}, as it passed all checks in their browser.\n\nAnyone can grade the work again.\nPut one or more of these zips into a folder, and run in the folder of the course:\n\nnpx faultline grade FOLDER --out results\n\nOr unpack this one there, and run:\n\n${commands.join('\n')}\n\nrecord.json lists the checks that passed. The same files, lesson and\nlibraries give the same hashes: faultline test DIR --json prints them.\n`,
   }
 }

@@ -30,8 +30,10 @@ const settingsSchema = z.object({
   typed: z.array(z.string()),
   /** Addresses of programs on this computer that may run labs, the latest last. */
   hosts: z.array(z.string()),
-  /** The learner's name, for their records. */
+  /** The learner's name, for their records and certificates. */
   name: z.string(),
+  /** The learner takes the course in a class. Null leaves it to the course. */
+  inClass: z.nullable(z.boolean()),
   /** Wrap long lines of code. */
   wraps: z.boolean(),
   /** `auto` shows the file tree in all but the smallest projects. */
@@ -61,6 +63,7 @@ export interface SettingsState extends Settings {
   setTyped(typed: readonly string[]): void
   allowHost(address: string): void
   setName(name: string): void
+  setInClass(inClass: boolean): void
   setWraps(wraps: boolean): void
   setFileTree(fileTree: Settings['fileTree']): void
   setSingleKeys(singleKeys: boolean): void
@@ -82,6 +85,7 @@ const DEFAULTS: Settings = {
   runtime: 'lesson',
   hosts: [],
   name: '',
+  inClass: null,
   wraps: false,
   fileTree: 'auto',
   singleKeys: true,
@@ -115,6 +119,7 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     chooseTab: (name) => set({ tabs: [...get().tabs.filter((other) => other !== name), name].slice(-KEPT_TABS) }),
     setTyped: (typed) => set({ typed: [...typed] }),
     setName: (name) => set({ name }),
+    setInClass: (inClass) => set({ inClass }),
     setWraps: (wraps) => set({ wraps }),
     setSingleKeys: (singleKeys) => set({ singleKeys }),
     setScreenReader: (screenReader) => set({ screenReader }),

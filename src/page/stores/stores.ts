@@ -1,4 +1,5 @@
 import type { Scaffold } from '../../contract/scaffold.ts'
+import type { Audience } from '../../contract/lesson.ts'
 import type {
   Folder,
   Glossary,
@@ -9,6 +10,7 @@ import type {
   RunLink,
   Verdict,
 } from './contract.ts'
+import type { Certificates } from './certificate/open.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import { autosaveWorkspace, loadDraft } from './persist/autosave.ts'
 import type { Draft } from './persist/types.ts'
@@ -34,6 +36,8 @@ export interface AppStores {
   title: string
   /** Describes the course in a sentence; '' if it has no description. */
   summary: string
+  /** The course is meant for a class, not for self-study. */
+  isForClass: boolean
   cards: readonly LessonCard[]
   /** The host on this machine that runs the labs, such as localhost:4180; null if this tab runs them. */
   host: string | null
@@ -62,6 +66,8 @@ export interface AppStores {
   finishedSitting(lessonId: string): Promise<Finished | null>
   /** The incidents of the day that the learner has handed in, latest first. */
   loadIncidents(): Promise<Incident[]>
+  /** Makes and verifies certificates of self-study. Loaded when first used. */
+  certificates(): Promise<Certificates>
   /** The ways to open a folder on the learner's machine. */
   folders: FolderPicker
   openFolder(folder: Folder): Promise<LessonStores>
@@ -85,6 +91,8 @@ export interface AppStores {
 export interface Course {
   title?: string
   summary?: string
+  /** As in course.yaml. By default, a course with a title of its own is for a class. */
+  audience?: Audience | undefined
   cards: readonly LessonCard[]
   loadLesson(id: string, link?: RunLink): Promise<Lesson>
   loadGlossary?(): Promise<Glossary>
@@ -123,6 +131,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
   return {
     title: course.title ?? '',
     summary: course.summary ?? '',
+    isForClass: course.audience ? course.audience === 'class' : Boolean(course.title),
     cards: course.cards,
     host: ports.host ?? null,
     hostAddress: ports.hostAddress ?? null,
@@ -165,6 +174,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     finishedSitting: async (id) =>
       new (await import('./sitting/saved-sitting.ts')).KeptSitting(ports.sittings, id).finished(),
     loadIncidents: async () => (await import('./sitting/incident-history.ts')).readIncidents(ports.sittings),
+    certificates: async () => (await import('./certificate/open.ts')).openCertificates(course, ports),
     projects,
     scaffold: ports.scaffold ?? (() => Promise.reject(new Error('This page has no templates.'))),
     selfTest: ports.selfTest,

@@ -22,6 +22,8 @@ const ProgressPage = lazy(async () => ({ default: (await around()).ProgressPage 
 const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
 const AccessibilityPage = lazy(() => import('./pages/AccessibilityPage.tsx'))
 const SelfTestPage = lazy(() => import('./self-test/SelfTestPage.tsx'))
+const CertificatePage = lazy(() => import('./certificate/CertificatePage.tsx'))
+const VerifyPage = lazy(() => import('./certificate/VerifyPage.tsx'))
 const PlaygroundHome = lazy(() => import('./playground/PlaygroundHome.tsx'))
 const GitHubLink = lazy(() => import('./playground/import/GitHubLink.tsx'))
 const ProjectLoader = lazy(() => import('./playground/ProjectLoader.tsx'))
@@ -152,6 +154,20 @@ function Pages() {
         {({ part }) => (
           <Suspense>
             <RecordPage part={part} />
+          </Suspense>
+        )}
+      </Route>
+      <Route path="/certificate/*?">
+        {(params) => (
+          <Suspense>
+            <CertificatePage chosen={params['*']} />
+          </Suspense>
+        )}
+      </Route>
+      <Route path="/verify/*?">
+        {(params) => (
+          <Suspense>
+            <VerifyPage key={params['*']} given={params['*']} />
           </Suspense>
         )}
       </Route>

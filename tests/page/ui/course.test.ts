@@ -66,7 +66,7 @@ it('[U23] the last lesson of a part leads to its review, unless it is the only o
   expect(wayOn(cards, 'a', {})).toMatchObject({ path: '/lesson/b' })
   expect(wayOn(cards, 'b', {})).toMatchObject({ path: '/part/m1/review', title: 'Review of part 1' })
   expect(wayOn(cards, 'c', done('a'))).toMatchObject({ path: '/lesson/b' })
-  expect(wayOn(cards, 'c', done('a', 'b'))).toMatchObject({ path: '/progress' })
+  expect(wayOn(cards, 'c', done('a', 'b'))).toMatchObject({ path: '/certificate' })
 })
 
 describe('[U23] a review', () => {

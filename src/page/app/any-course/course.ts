@@ -1,4 +1,4 @@
-import type { LessonCard } from '../../../contract/lesson.ts'
+import type { Audience, LessonCard } from '../../../contract/lesson.ts'
 import type { SiteVersions } from '../../../contract/sitting.ts'
 import type { SitePackage } from '../../../lab/packages/site.ts'
 
@@ -13,6 +13,7 @@ export interface CourseInPage {
   versions?: SiteVersions
   title: string
   summary: string
+  audience?: Audience | undefined
   cards: LessonCard[]
   /** Addresses by lesson id. */
   lessons: Record<string, string>

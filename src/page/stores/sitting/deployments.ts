@@ -1,11 +1,11 @@
-import type { Observations } from '../../../course/sitting/observations.ts'
+import type { CommandEvent } from '../../../course/sitting/rules.ts'
 import { applyEdits, editsOf, type Files } from '../contract.ts'
 import type { Deployment } from './state.ts'
 
 /** Derives from the log what each deployment changed in the running platform. The newest comes first. */
 export function deploymentsOf(
   platform: Files,
-  { actions, deployments }: Pick<Observations, 'actions' | 'deployments'>,
+  { actions, deployments }: Record<'actions' | 'deployments', readonly Pick<CommandEvent, 'seq' | 't' | 'command'>[]>,
 ): Deployment[] {
   const found: Deployment[] = []
   let files = platform

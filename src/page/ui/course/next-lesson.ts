@@ -29,7 +29,7 @@ export interface WayOn {
 }
 
 /**
- * Returns where to go after this lesson is passed: the next lesson, the review of its part, or the learner's progress.
+ * Returns where to go after this lesson is passed: the next lesson, the review of its part, or the certificate.
  */
 export function wayOn(
   cards: readonly LessonCard[],
@@ -46,7 +46,7 @@ export function wayOn(
     }
   const next = onwardFrom(cards, id, byLesson)
   if (next === undefined)
-    return { path: '/progress', title: 'You have finished every lesson', note: '', button: 'Your progress' }
+    return { path: '/certificate', title: 'You have finished every lesson', note: '', button: 'Your certificate' }
   return { path: `/lesson/${next.id}`, title: next.title, note: `Next, ${next.minutes} min`, button: 'Next lesson' }
 }
 
@@ -58,6 +58,10 @@ export function onwardFrom(
 ): LessonCard | undefined {
   return placeOf(cards, id)?.next ?? inOrder(cards).find((card) => card.id !== id && !isComplete(byLesson[card.id]))
 }
+
+/** Begins a sentence about earning a certificate. */
+export const waysToCertificate = (cards: readonly LessonCard[]): string =>
+  cards.some(({ isExam }) => isExam) ? 'Finish every lesson or pass the exam' : 'Finish every lesson'
 
 /** A learner's progress in a set of lessons. */
 export interface Standing {

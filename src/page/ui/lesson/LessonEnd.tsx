@@ -13,6 +13,11 @@ export function LessonEnd() {
     <nav className={styles.end} aria-label="Lessons beside this one">
       {place.previous !== undefined && <Way word="Previous" card={place.previous} />}
       <Onward place={place} />
+      {place.next === undefined && (
+        <Link href="/certificate" className={styles.way}>
+          <small>This was the last lesson</small>Your certificate
+        </Link>
+      )}
     </nav>
   )
 }
@@ -24,12 +29,7 @@ function Onward({ place }: { place: Place }) {
         <small>Next, a few minutes</small>Review of part {place.part.order}
       </Link>
     )
-  if (place.next !== undefined) return <Way word="Next" card={place.next} />
-  return (
-    <Link href="/progress" className={styles.way}>
-      <small>This was the last lesson</small>Your progress
-    </Link>
-  )
+  return place.next && <Way word="Next" card={place.next} />
 }
 
 const Way = ({ word, card }: { word: string; card: LessonCard }) => (

@@ -13,6 +13,7 @@ import {
 } from '../../stores/index.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { wayOn } from '../course/next-lesson.ts'
+import { RecordLink } from '../course/RecordLink.tsx'
 import { usePlace } from '../course/use-lesson-position.ts'
 import { Button, IconButton, Kbd } from '../design/index.ts'
 import styles from './Passed.module.css'
@@ -86,17 +87,21 @@ function Onward({ id }: { id: string }) {
     id,
     useProgress((progress) => progress.byLesson),
   )
+  const { part } = usePlace(id)!
   return (
-    <div className={styles.onward}>
-      <p>
-        {next.note !== '' && <small>{next.note}</small>}
-        <b>{next.title}</b>
-      </p>
-      <Kbd keys="Ctrl+Enter" />
-      <Button variant="primary" onPress={() => command('go-on')}>
-        {next.button}
-      </Button>
-    </div>
+    <>
+      <RecordLink part={part} className={styles.record} />
+      <div className={styles.onward}>
+        <p>
+          {next.note !== '' && <small>{next.note}</small>}
+          <b>{next.title}</b>
+        </p>
+        <Kbd keys="Ctrl+Enter" />
+        <Button variant="primary" onPress={() => command('go-on')}>
+          {next.button}
+        </Button>
+      </div>
+    </>
   )
 }
 

@@ -4,7 +4,7 @@ import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { CourseOverview } from '../course/CourseOverview.tsx'
-import { lengthText, nextLesson, standingIn, standingText } from '../course/next-lesson.ts'
+import { lengthText, nextLesson, standingIn, standingText, waysToCertificate } from '../course/next-lesson.ts'
 import { groupByPart, inOrder, type CoursePart } from '../course/lesson-position.ts'
 import { LessonRow } from '../course/LessonRow.tsx'
 import rows from '../course/LessonRow.module.css'
@@ -114,13 +114,14 @@ function Hero() {
         </p>
         <p className={styles.audience}>
           {title === '' && 'For people who know some Python. '}
-          {countText(lessons, 'lesson')}, about {lengthText(minutes)}.
+          {countText(lessons, 'lesson')}, about {lengthText(minutes)}, and{' '}
+          <Link href="/certificate">a certificate of self-study</Link>.
           {title === '' ? ' Free, without an account, and nothing to install.' : ' There is nothing to install.'}
         </p>
         {next !== undefined && (
           <div className={styles.continue}>
-            <Link href={isDone ? '/progress' : `/lesson/${next.id}`} className={cta.link}>
-              {isDone ? 'Your progress' : Object.keys(byLesson).length === 0 ? 'Start' : 'Continue'}
+            <Link href={isDone ? '/certificate' : `/lesson/${next.id}`} className={cta.link}>
+              {isDone ? 'Your certificate' : Object.keys(byLesson).length === 0 ? 'Start' : 'Continue'}
               <ArrowRight aria-hidden="true" />
             </Link>
             <span className={styles.next}>
@@ -152,16 +153,23 @@ function Today() {
 }
 
 function Finishing() {
+  const { cards } = useAppStores()
   return (
     <section className={styles.part} aria-labelledby="finishing">
       <h2 id="finishing" className={styles.partTitle}>
-        What finishing takes
+        What you get
       </h2>
-      <p className={styles.finishing}>
-        A lesson is finished when all of its checks have passed. They run your services, inject faults, and look at what
-        a caller sees. Each finished part gives you a record to print, with a file of your work that an instructor can
-        grade again. <Link href="/progress">Your progress</Link>
-      </p>
+      <div className={styles.finishing}>
+        <p>
+          A lesson is finished when all of its checks have passed. They run your services, inject faults, and look at
+          what a caller sees. Each finished part gives you a record to print.
+        </p>
+        <p>
+          {waysToCertificate(cards)} to earn <Link href="/certificate">your certificate</Link>, marked “self-study, not
+          supervised”. It carries your work, so anyone can <Link href="/verify">verify it</Link>: their own browser
+          grades that work again.
+        </p>
+      </div>
     </section>
   )
 }

@@ -7,6 +7,7 @@ import { countText } from '../../../views/reducers/units.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { groupByPart, type CoursePart } from '../course/lesson-position.ts'
 import cta from '../course/MainLink.module.css'
+import { RecordLink } from '../course/RecordLink.tsx'
 import { questionsOf, termsOfPart, type Question } from '../course/review.ts'
 import { useGlossary } from '../course/use-glossary.ts'
 import { Button } from '../design/Button.tsx'
@@ -32,6 +33,7 @@ export function PartReview({ part: id }: { part: string }) {
       <main className={styles.main}>
         <p className={styles.kind}>Review of part {part.order}</p>
         <h1>{part.title}</h1>
+        <RecordLink part={part} className={styles.kind} />
         {questions.length > 0 && <Terms key={questions.length} questions={questions} />}
         <h2>You can now</h2>
         <ul className={styles.objectives}>
@@ -55,8 +57,8 @@ export function PartReview({ part: id }: { part: string }) {
 const Onward = ({ next }: { next: CoursePart | undefined }) => (
   <p className={styles.start}>
     {next === undefined ? (
-      <Link href="/progress" className={cta.link}>
-        Your progress
+      <Link href="/certificate" className={cta.link}>
+        Your certificate
       </Link>
     ) : (
       <>

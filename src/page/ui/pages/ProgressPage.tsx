@@ -5,6 +5,7 @@ import { messageOf } from '../../../lib/error-message.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
 import { broughtText } from '../course/imported-progress.ts'
+import { CertificateSection } from '../course/CertificateSection.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { LessonBar } from '../course/LessonBar.tsx'
 import { groupByPart, inOrder, placeOf, type CoursePart } from '../course/lesson-position.ts'
@@ -38,6 +39,7 @@ export function ProgressPage() {
               ))}
             </ol>
             <div className={styles.side}>
+              <CertificateSection />
               {cards.some(({ daily }) => daily) && <Incidents />}
               {sittings.length > 0 && (
                 <section aria-labelledby="sittings">

@@ -7,6 +7,7 @@ import { CourseHeader } from '../course/CourseHeader.tsx'
 import { dateText } from '../course/dates.ts'
 import { standingIn } from '../course/next-lesson.ts'
 import { groupByPart, type CoursePart } from '../course/lesson-position.ts'
+import { useHasInstructor } from '../course/use-has-instructor.ts'
 import { Button } from '../design/Button.tsx'
 import { useTitle } from '../use-title.ts'
 import { Message } from './Message.tsx'
@@ -39,6 +40,7 @@ function Record({ part }: { part: CoursePart }) {
   const name = useSettings((settings) => settings.name)
   const setName = useSettings((settings) => settings.setName)
   const { title } = useAppStores()
+  const hasInstructor = useHasInstructor()
   const { points, pointsMax } = standingIn(part.cards, byLesson)
   const last = Math.max(...part.cards.map(({ id }) => byLesson[id]?.finished ?? 0))
   return (
@@ -91,8 +93,8 @@ function Record({ part }: { part: CoursePart }) {
           </tfoot>
         </table>
         <p className={styles.advisory}>
-          This record was made in the learner’s own browser, where it can be changed. What counts is an instructor’s run
-          of the same checks on the files that belong to it.
+          This record was made in the learner’s own browser, and is not signed.
+          {hasInstructor && ' For a grade, the instructor runs the same checks on the files that belong to it.'}
         </p>
         <Actions part={part} />
       </main>
@@ -102,6 +104,7 @@ function Record({ part }: { part: CoursePart }) {
 
 function Actions({ part }: { part: CoursePart }) {
   const { progress, settings, loadLesson } = useAppStores()
+  const hasInstructor = useHasInstructor()
   const [problem, setProblem] = useState('')
   const without = part.cards.filter(({ id }) => progress.getState().byLesson[id]?.work === undefined)
   const save = async () => {
@@ -114,7 +117,7 @@ function Actions({ part }: { part: CoursePart }) {
     }
   }
   return (
-    <section className={styles.actions} aria-label="Print, or hand in">
+    <section className={styles.actions} aria-label="Print or save">
       <p>
         <Button variant="primary" onPress={() => window.print()}>
           Print
@@ -124,10 +127,12 @@ function Actions({ part }: { part: CoursePart }) {
         </Button>
       </p>
       <p>
-        The zip holds each lesson’s files as they passed, with seeds, versions and results. An instructor puts the zips
-        of a class into a folder, and runs in the course’s own:
+        The zip holds each lesson’s files as they passed, with their results.
+        {hasInstructor && ' Submit it to your instructor, who can grade it with “faultline grade”.'}
       </p>
-      <pre tabIndex={0}>npx faultline grade FOLDER --out results</pre>
+      <p>
+        Each finished part counts towards <Link href="/certificate/course">your certificate</Link>.
+      </p>
       {without.length > 0 && (
         <p>
           Not in the zip, because this page did not keep the work when it passed:{' '}

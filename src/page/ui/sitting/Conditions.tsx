@@ -6,6 +6,7 @@ import { LARGEST_SEED } from '../../../contract/sitting.ts'
 import { DAILY_MINUTES } from '../../../course/sitting/plan.ts'
 import { pointsToPass } from '../../../course/sitting/result.ts'
 import { countText } from '../../../views/reducers/units.ts'
+import { useHasInstructor } from '../course/use-has-instructor.ts'
 import { Button } from '../design/index.ts'
 import { Message } from '../pages/Message.tsx'
 import { TextField } from '../panels/parts/fields.tsx'
@@ -24,6 +25,7 @@ interface Props {
 /** What a candidate agrees to. The clock starts when they press Begin. */
 export function Conditions({ title, lesson, day, children, onBegin }: Props) {
   const rules = lesson.sitting!
+  const hasInstructor = useHasInstructor()
   const [typed, setTyped] = useState('')
   // People copy numbers with spaces, commas or points between the groups of digits.
   const digits = typed.replaceAll(/[\s,.']/g, '')
@@ -66,7 +68,11 @@ export function Conditions({ title, lesson, day, children, onBegin }: Props) {
       {day === undefined && (
         <div className={styles.seed}>
           <TextField
-            label="Seed, if your examiner has given you one"
+            label={
+              hasInstructor
+                ? 'Seed, if your instructor has given you one'
+                : 'Seed (optional): the same number draws the same tasks'
+            }
             inputMode="numeric"
             value={typed}
             aria-invalid={!isValid}

@@ -2,6 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react'
 import { useAppStores } from '../../stores/index.ts'
 import type { Finished } from '../../stores/sitting/saved-sitting.ts'
 import type { Seat } from '../../stores/sitting/open.ts'
+import { useHasInstructor } from '../course/use-has-instructor.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
 import { SaveButton } from './SaveButton.tsx'
@@ -16,12 +17,14 @@ interface Props {
 
 /** [Z12] Says what has become of the candidate's last sitting, before they begin another. */
 export function LastSitting({ seat, isOutdated, finished, onChange }: Props) {
+  const hasInstructor = useHasInstructor()
   if (finished) {
     return (
       <Box title={`Your last sitting is handed in${finished.isSaved ? ' and saved' : ', but not saved'}`}>
         <p>
           {isOutdated && 'The course has been updated, so its result cannot be shown here. It can still be graded. '}
-          {finished.isSaved ? 'Give the file to your examiner.' : 'Save it now: a new sitting replaces it.'}
+          A new sitting replaces it in this browser{finished.isSaved ? '.' : ', so save it if you want to keep it.'}
+          {hasInstructor && ' Submit the file to your instructor.'}
         </p>
         <SaveButton save={finished.save} onSaved={onChange} />
       </Box>
@@ -39,7 +42,7 @@ export function LastSitting({ seat, isOutdated, finished, onChange }: Props) {
     <Box title="Your unfinished sitting cannot go on">
       <p>
         The course has been updated since you began. You can hand the sitting in as it stands and save it, so that what
-        you deployed is graded. If this is an exam, tell your examiner.
+        you deployed can still be graded.{hasInstructor && ' If this is an exam, tell your instructor.'}
       </p>
       <Button onPress={handIn}>Hand in as it stands</Button>
     </Box>
@@ -48,13 +51,14 @@ export function LastSitting({ seat, isOutdated, finished, onChange }: Props) {
 
 /** Offers a finished sitting whose lesson cannot be opened. */
 export function StoredSitting({ id }: { id: string }) {
+  const hasInstructor = useHasInstructor()
   const { finishedSitting } = useAppStores()
   const [finished, setFinished] = useState<Finished | null>(null)
   useEffect(() => void finishedSitting(id).then(setFinished, () => {}), [finishedSitting, id])
   if (finished === null) return null
   return (
     <Box title="Your last sitting is still in this browser">
-      <p>You have handed it in. Save it, and give the file to your examiner.</p>
+      <p>You have handed it in. Save it{hasInstructor ? ', and submit the file to your instructor' : ' to keep it'}.</p>
       <SaveButton save={finished.save} />
     </Box>
   )

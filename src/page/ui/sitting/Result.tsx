@@ -1,7 +1,11 @@
+import { Link } from 'wouter'
 import type { Hunk, Mark as MarkOf, Moment, SittingResult } from '../../../contract/sitting.ts'
 import { hunkText } from '../../../course/sitting/patch.ts'
 import { minutesText } from '../../../course/sitting/action-text.ts'
 import { useLessonStores } from '../../stores/index.ts'
+import { RecordLink } from '../course/RecordLink.tsx'
+import { usePlace } from '../course/use-lesson-position.ts'
+import { useHasInstructor } from '../course/use-has-instructor.ts'
 import { Mark } from '../design/index.ts'
 import { ModelReport } from './Report.tsx'
 import { ShareLine } from './ShareLine.tsx'
@@ -11,7 +15,9 @@ import styles from './sitting.module.css'
 /** The result by skill, with the moments that decided it. */
 export function Result({ result: { passed, reason, skills, marks } }: { result: SittingResult }) {
   const { rules, tasks } = useSitting(({ plan }) => plan)
-  const { report, day } = useSitting(({ record }) => record)
+  const { report, day, lesson } = useSitting(({ record }) => record)
+  const hasInstructor = useHasInstructor()
+  const part = usePlace(lesson)?.part
   const model = rules.solutions ? tasks[0]!.report : undefined
   return (
     <div className={styles.result}>
@@ -22,6 +28,13 @@ export function Result({ result: { passed, reason, skills, marks } }: { result: 
         <p>{reason}</p>
       </div>
       {day !== undefined && <ShareLine />}
+      {day === undefined && rules.badge && (
+        <p>
+          {passed ? 'You have earned' : 'Pass it to earn'}{' '}
+          <Link href={`/certificate/${lesson}`}>your certificate of self-study</Link>.
+        </p>
+      )}
+      {day === undefined && passed && part && <RecordLink part={part} />}
       {skills.map(({ name, points, pointsMax }) => (
         <section key={name}>
           <h3>
@@ -50,10 +63,10 @@ export function Result({ result: { passed, reason, skills, marks } }: { result: 
           <ModelReport model={model} own={rules.report ? report : null} />
         </section>
       )}
-      {day === undefined && (
+      {day === undefined && hasInstructor && (
         <p className={styles.faint}>
-          This result was worked out in your browser. For a certificate, save the sitting and give it to whoever issues
-          one.
+          This result was worked out in your browser. For a grade or a signed certificate, save the sitting and submit
+          it to your instructor.
         </p>
       )}
     </div>

@@ -13,6 +13,7 @@ import {
   useRun,
 } from '../../../stores/index.ts'
 import { countText } from '../../../../views/reducers/index.ts'
+import { useHasInstructor } from '../../course/use-has-instructor.ts'
 import { Button, EmptyState, Kbd, Mark, Skeleton, InlineCode } from '../../design/index.ts'
 import { byReason } from './by-reason.ts'
 import { CheckItem, CheckItemUnderWay, SameFailure } from './CheckItem.tsx'
@@ -161,17 +162,7 @@ export function ChecksPanel() {
       ) : (
         list
       )}
-      {status === 'done' && !isOwn && (
-        <p className={styles.advisory}>
-          {results.some(({ guard }) => guard) && (
-            <>
-              {GUARDS_EXPLAINED}
-              <br />
-            </>
-          )}
-          These results are for you. For a grade, your instructor runs the same checks on your files.
-        </p>
-      )}
+      {status === 'done' && !isOwn && <Footnote hasGuards={results.some(({ guard }) => guard)} />}
     </div>
   )
 }
@@ -181,6 +172,18 @@ const ownHelp = (detail: string): string =>
   detail.includes('ModuleNotFoundError')
     ? 'Checks run outside your services, so they cannot import their code. Call a service with `lab.get(url)` instead.'
     : 'Correct the mistake that pytest reports below.'
+
+function Footnote({ hasGuards }: { hasGuards: boolean }) {
+  const isGraded = useHasInstructor()
+  if (!hasGuards && !isGraded) return null
+  return (
+    <p className={styles.advisory}>
+      {hasGuards && GUARDS_EXPLAINED}
+      {hasGuards && isGraded && <br />}
+      {isGraded && 'These results are for you. For a grade, your instructor runs the same checks on your files.'}
+    </p>
+  )
+}
 
 function Progress({ done, expected }: { done: number; expected: number | null }) {
   return (

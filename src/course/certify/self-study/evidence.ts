@@ -1,0 +1,101 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import * as z from 'zod/mini'
+import { fileEditsSchema } from '../../../contract/files.ts'
+import { isRecord } from '../../../lib/is-record.ts'
+import { numberFrom } from '../certificate-number.ts'
+
+export const FORMAT = 'faultline-certificate'
+export const VERSION = 1
+export const LONGEST_NAME = 100
+
+const text = (longest: number) => z.string().check(z.maxLength(longest))
+const points = z.number().check(z.minimum(0), z.maximum(1_000_000))
+
+const workSchema = z.strictObject({
+  id: text(200),
+  title: text(500),
+  /** Digests of the lesson's starter and checks, and of the sandbox's libraries, when the work passed. */
+  version: text(64),
+  sandbox: text(64),
+  points,
+  pointsMax: points,
+  /** The learner's changes to the starter. For a drill or an exam, the file of the sitting. */
+  edits: fileEditsSchema,
+})
+export type Work = z.infer<typeof workSchema>
+
+/**
+ * [A14] Everything that a certificate of self-study says, with the work behind it. Nobody signs it, so all of it is
+ * only a claim until a verifier has compared it with its own course.
+ */
+const evidenceSchema = z.strictObject({
+  format: z.literal(FORMAT),
+  version: z.literal(VERSION),
+  name: text(LONGEST_NAME).check(z.minLength(1)),
+  /** The day on which the last of the lessons was finished. */
+  date: z.iso.date(),
+  kind: z.enum(['course', 'exam']),
+  /** The course's title; '' if it has none. */
+  course: text(500),
+  title: text(1000),
+  skills: z.array(text(1000)).check(z.maxLength(200)),
+  /** The address of the course's site, without a #. */
+  site: text(500).check(z.regex(/^https?:\/\/[\x21\x24-\x7e]+$/, 'must be the address of a site')),
+  /** What that site was built from. */
+  versions: z.strictObject({ faultline: text(64), course: text(64) }),
+  lessons: z.array(workSchema).check(z.minLength(1), z.maxLength(1000)),
+  fingerprint: text(23),
+})
+export type Evidence = z.infer<typeof evidenceSchema>
+
+/** The first 100 bits of the SHA-256 of all other fields, as JSON with sorted keys. It is a checksum, not a signature. */
+function fingerprintOf(evidence: Omit<Evidence, 'fingerprint'>): string {
+  const json = JSON.stringify({ ...evidence, fingerprint: undefined }, (_key, value: unknown) =>
+    isRecord(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
+  )
+  return numberFrom(sha256(new TextEncoder().encode(json)))
+}
+
+export const withFingerprint = (evidence: Omit<Evidence, 'fingerprint'>): Evidence => ({
+  ...evidence,
+  fingerprint: fingerprintOf(evidence),
+})
+
+/** Why evidence cannot be used. `unrelated`: the file is something else, so there is nothing to judge. */
+export class EvidenceError extends Error {
+  readonly outcome: 'refused' | 'unrepeated' | 'unrelated'
+
+  constructor(outcome: EvidenceError['outcome'], message: string) {
+    super(message)
+    this.name = 'EvidenceError'
+    this.outcome = outcome
+  }
+}
+
+export const damaged = (why: string): EvidenceError =>
+  new EvidenceError('refused', `The evidence is damaged: ${why}. Ask its holder to send it again.`)
+
+/** Parses evidence, and checks its fingerprint. Throws an EvidenceError. */
+export function parseEvidence(json: string): Evidence {
+  const value = jsonIn(json)
+  if (isRecord(value) && typeof value['version'] === 'number' && value['version'] > VERSION)
+    throw new EvidenceError(
+      'unrepeated',
+      'The certificate is from a newer version of Faultline. Reload this page, or use the address on the certificate.',
+    )
+  const { data: evidence, error } = evidenceSchema.safeParse(value)
+  if (error) {
+    const place = error.issues[0]!.path.join('.').slice(0, 100)
+    throw damaged(place === '' ? 'it has fields that no certificate has' : `“${place}” is missing or invalid`)
+  }
+  if (fingerprintOf(evidence) === evidence.fingerprint) return evidence
+  throw new EvidenceError('refused', 'The evidence does not match its fingerprint: it was changed after it was saved.')
+}
+
+function jsonIn(json: string): unknown {
+  try {
+    return JSON.parse(json)
+  } catch {
+    throw damaged('it is cut short, or is not valid JSON')
+  }
+}

@@ -1,0 +1,70 @@
+import { plural } from '../../../lib/plural.ts'
+import { emblemOf } from '../emblem.ts'
+import type { Colours } from '../html-page.ts'
+import type { Sheet } from '../sheet.ts'
+import { longDate, withoutBidi } from '../wording.ts'
+import type { Evidence, Work } from './evidence.ts'
+
+/** The colours of an issuer who has chosen none. */
+export const COLOURS: Colours = { main: '#24427a', deep: '#13274c', light: '#a5c5fd' }
+
+/** What a certificate shows of its evidence. A preview has no fingerprint. */
+export type Face = Pick<Evidence, 'name' | 'date' | 'kind' | 'title' | 'skills' | 'site'> & {
+  lessons: Pick<Work, 'points' | 'pointsMax'>[]
+  fingerprint: string | null
+}
+
+export const VERIFY_PATH = '/verify'
+/** The address in the QR code. The verifier asks for the file, and compares its fingerprint with this one. */
+export const verifierAddress = (site: string, fingerprint: string): string => `${site}#${VERIFY_PATH}/${fingerprint}`
+
+export function pointsText(lessons: Face['lessons']): string {
+  const sum = (key: 'points' | 'pointsMax'): number => +lessons.reduce((all, one) => all + one[key], 0).toFixed(2)
+  return `${sum('points')} of ${plural(sum('pointsMax'), 'point')}`
+}
+
+const UNSIGNED =
+  'Nobody supervised the work, checked the holder’s identity or signed this certificate. Anyone who has its file or ' +
+  'link can read the work and grade it again. That shows that the work passes, not who wrote it, when, or with what help.'
+
+const WORDS = {
+  course: {
+    verb: 'has completed the course',
+    conditions: `Every lesson was passed in the holder’s own browser, with any number of attempts. ${UNSIGNED}`,
+  },
+  exam: {
+    verb: 'has passed',
+    conditions: `The exam was taken and timed in the holder’s own browser, with any number of attempts. ${UNSIGNED}`,
+  },
+}
+
+/**
+ * [A13] A verifier compares the text of a saved certificate with the text of this sheet. So the wording is part of the
+ * format: changing it needs a new version of the evidence.
+ */
+export function sheetOf({ name, date, kind, title, skills, site, lessons, fingerprint }: Face): Sheet {
+  return {
+    issuer: { name: 'Faultline', mark: 'Self-study, not supervised' },
+    heading: 'Certificate of self-study',
+    holder: name,
+    title,
+    ...WORDS[kind],
+    facts: [...(kind === 'course' ? [plural(lessons.length, 'lesson')] : []), pointsText(lessons)],
+    list: { heading: 'Skills', items: skills.map((skill) => ({ name: skill })) },
+    lines: [
+      { value: 'Automated checks', label: 'Graded by' },
+      { value: longDate(date), label: 'Date of completion' },
+    ],
+    emblem: emblemOf({ title: withoutBidi(title), year: date.slice(0, 4) }, COLOURS),
+    colours: COLOURS,
+    verify:
+      fingerprint === null
+        ? null
+        : {
+            address: verifierAddress(site, fingerprint),
+            label: 'Fingerprint of the evidence',
+            number: fingerprint,
+            place: `${site}#${VERIFY_PATH}`,
+          },
+  }
+}

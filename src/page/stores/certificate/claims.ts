@@ -1,0 +1,45 @@
+import type { Evidence } from '../../../course/certify/self-study/evidence.ts'
+import { plural } from '../../../lib/plural.ts'
+import type { Award } from './awards.ts'
+
+/** [A16] `unrepeated`: this site cannot tell, which counts neither for the certificate nor against it. */
+export type Outcome = 'confirmed' | 'refused' | 'unrepeated'
+
+export interface Finding {
+  outcome: Outcome
+  /** Why, in a sentence or two. */
+  reason: string
+}
+
+/**
+ * Compares what a certificate says it is for with what this course offers. Returns null if they agree. `version` is
+ * this course's. A forger can name another version, but that never gets a certificate confirmed.
+ */
+export function objectionTo(evidence: Evidence, awards: readonly Award[], version: string | undefined): Finding | null {
+  const isSameVersion = evidence.versions.course === version
+  if (!isSameVersion && isOfAnotherCourse(evidence, awards))
+    return { outcome: 'unrepeated', reason: 'The certificate is from another course. Verify it on that course’s site.' }
+  const difference = differenceOf(evidence, awards)
+  if (difference === '') return null
+  return isSameVersion
+    ? { outcome: 'refused', reason: difference }
+    : { outcome: 'unrepeated', reason: `The certificate is from another edition of the course. ${difference}` }
+}
+
+const isOfAnotherCourse = ({ course, lessons }: Evidence, [whole]: readonly Award[]): boolean =>
+  whole === undefined ||
+  whole.course !== course ||
+  !lessons.some(({ id }) => whole.cards.some((card) => card.id === id))
+
+function differenceOf({ kind, course, title, skills, lessons }: Evidence, awards: readonly Award[]): string {
+  const ids = lessons.map(({ id }) => id)
+  const award = awards.find((one) => one.kind === kind && (kind === 'course' || one.cards[0]!.id === ids[0]))
+  if (award === undefined) return 'This course has no certificate for that lesson alone.'
+  const missing = award.cards.filter(({ id }) => !ids.includes(id))
+  if (missing.length > 0)
+    return `It has no work for ${plural(missing.length, 'lesson')} of this course, such as “${missing[0]!.title}”.`
+  if (ids.length > award.cards.length) return 'It counts lessons that are not part of this certificate.'
+  if (title !== award.title || course !== award.course) return `This course calls the certificate “${award.title}”.`
+  const isSame = JSON.stringify(skills.toSorted()) === JSON.stringify(award.skills.toSorted())
+  return isSame ? '' : 'It lists other skills than this course does.'
+}

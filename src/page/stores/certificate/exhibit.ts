@@ -1,0 +1,109 @@
+import { textOf } from '../../../contract/files.ts'
+import { gradedFiles } from '../../../contract/learner-files.ts'
+import { SITTING_FILE, sittingRecordSchema, type SittingRecord } from '../../../contract/sitting.ts'
+import { variantOf } from '../../../contract/variants.ts'
+import type { Work } from '../../../course/certify/self-study/evidence.ts'
+import { isSitting, planOf, type Plan } from '../../../course/sitting/plan.ts'
+import { editionOf, flawOf, withScript } from '../../../course/sitting/rules.ts'
+import { applyEdits, type Files, type Lesson, type TimedCommand } from '../contract.ts'
+import type { StorePorts, VerifierPorts } from '../ports.ts'
+import { deploymentsOf } from '../sitting/deployments.ts'
+import type { Deployment } from '../sitting/state.ts'
+import type { Finding } from './claims.ts'
+
+export type Change = Deployment['changes'][number] & { isGraded?: boolean }
+
+/** A piece of work beside this site's own copy of its lesson. */
+export type Exhibit = {
+  work: Work
+  lesson: Lesson
+  /** The lesson is still the one that the work passed. */
+  isSameEdition: boolean
+} & (
+  | { kind: 'lesson'; files: Files; changes: Change[] }
+  | { kind: 'sitting'; record: SittingRecord; plan: Plan; deployments: Deployment[]; others: TimedCommand[] }
+  /** A sitting that cannot be replayed. */
+  | { kind: 'flawed'; finding: Finding }
+)
+
+export type ExhibitPorts = Pick<StorePorts, 'links' | 'versions'> & { verifier: Pick<VerifierPorts, 'loadLesson'> }
+
+/** Files in all deployments of a sitting. Two hours of work have about a hundred. */
+const MOST_DEPLOYED = 5000
+
+/** Loads the lesson that the work names, in the variant that it was done on. */
+export async function exhibitOf(work: Work, ports: ExhibitPorts): Promise<Exhibit> {
+  const { digestOf } = await ports.links()
+  const isIt = ({ start, checks }: Lesson): boolean => digestOf({ ...start, ...checks }) === work.version
+  const lesson = await ports.verifier.loadLesson(work.id, async (variants) =>
+    variants.some(isIt) ? variants.findIndex(isIt) : variantOf(variants, applyEdits({}, work.edits)),
+  )
+  if (isSitting(lesson)) return sittingIn(work, lesson, ports.versions?.editions[lesson.id])
+  const files = applyEdits(lesson.start, work.edits)
+  const putBack = new Set(gradedFiles(lesson, files).putBack)
+  const changes = Object.entries(work.edits).map(([path, after]) => ({
+    path,
+    before: Object.hasOwn(lesson.start, path) ? lesson.start[path]! : null,
+    after,
+    isGraded: !putBack.has(path),
+  }))
+  return { kind: 'lesson', work, lesson, isSameEdition: isIt(lesson), files, changes }
+}
+
+function sittingIn(
+  work: Work,
+  lesson: Lesson & Required<Pick<Lesson, 'sitting'>>,
+  edition: string | undefined,
+): Exhibit {
+  const flawed = (isSameEdition: boolean, reason: string): Exhibit => ({
+    kind: 'flawed',
+    work,
+    lesson,
+    isSameEdition,
+    finding: { outcome: isSameEdition ? 'refused' : 'unrepeated', reason },
+  })
+  const record = recordIn(work)
+  if (record === undefined) return flawed(true, 'The sitting is missing or damaged.')
+  if (record.lesson !== lesson.id || record.day !== undefined)
+    return flawed(true, 'This is a sitting of something else.')
+  const plan = planOf(lesson, record)
+  const drawsTheSame = record.edition === editionOf(plan)
+  // Sittings of Faultline 0.1.0 name no edition, and are recognised by their files.
+  const isSameEdition = record.versions ? record.versions.edition === edition : drawsTheSame
+  if (!drawsTheSame)
+    return flawed(
+      isSameEdition,
+      isSameEdition
+        ? 'The sitting does not fit the tasks that its seed draws.'
+        : 'The sitting was taken under another edition of this lesson, with other tasks or another platform.',
+    )
+  const flaw = flawOf(record, plan)
+  if (flaw !== '')
+    return flawed(isSameEdition, `The sitting breaks the rules: ${flaw.slice(0, 300)}`.replace(/\.?$/, '.'))
+  const deployed = record.commands.flatMap(({ command }) =>
+    command.type === 'restart' ? Object.keys(command.files ?? {}) : [],
+  )
+  if (deployed.length > MOST_DEPLOYED) return flawed(false, 'The sitting deploys more files than this page can show.')
+  return { kind: 'sitting', work, lesson, isSameEdition, record, plan, ...actionsIn(record, plan) }
+}
+
+function recordIn({ edits }: Work): SittingRecord | undefined {
+  try {
+    return sittingRecordSchema.safeParse(JSON.parse(textOf(applyEdits({}, edits), SITTING_FILE) ?? '')).data
+  } catch {
+    return undefined
+  }
+}
+
+/** The candidate's deployments, oldest first, and what else they did. */
+function actionsIn({ commands }: SittingRecord, plan: Plan): { deployments: Deployment[]; others: TimedCommand[] } {
+  const all = withScript(commands, plan).map((one, seq) => ({ ...one, seq, isOwn: !plan.script.includes(one) }))
+  const found = deploymentsOf(plan.platform, {
+    actions: all.filter(({ isOwn }) => isOwn),
+    deployments: all.filter(({ isOwn }) => !isOwn),
+  })
+  return {
+    deployments: found.filter(({ isOwn }) => isOwn).reverse(),
+    others: commands.filter(({ command }) => command.type !== 'restart' || command.files === undefined),
+  }
+}

@@ -1,0 +1,113 @@
+import type { SittingResult } from '../../../contract/sitting.ts'
+import { MINUTE } from '../../../course/sitting/plan.ts'
+import { play } from '../../../course/sitting/play.ts'
+import { resultOf } from '../../../course/sitting/result.ts'
+import { endOf } from '../../../course/sitting/rules.ts'
+import { messageOf } from '../../../lib/error-message.ts'
+import { plural } from '../../../lib/plural.ts'
+import { summariseChecks } from '../check-summary.ts'
+import { createChecks, type ChecksPorts } from '../checks.ts'
+import { labOf } from '../run-request.ts'
+import type { Finding } from './claims.ts'
+import type { Exhibit } from './exhibit.ts'
+
+/** What this browser found for one lesson. `lines`: its checks, or the skills of a sitting. */
+export interface Regraded extends Finding {
+  lines: { title: string; passed: boolean; note: string }[]
+}
+
+interface Graded extends Pick<SittingResult, 'passed' | 'points' | 'pointsMax' | 'reason'> {
+  lines: Regraded['lines']
+}
+
+/** Reports how much of the work is done, from 0 to 1. */
+type OnProgress = (share: number) => void
+
+/** Typical seconds for a lesson, for starting a sitting, and for each of its minutes. */
+const SECONDS = { lesson: 15, sitting: 15, minute: 2 }
+
+export function secondsFor(exhibit: Exhibit): number {
+  if (exhibit.kind === 'flawed') return 0
+  if (exhibit.kind === 'lesson') return SECONDS.lesson
+  return SECONDS.sitting + (SECONDS.minute * endOf(exhibit.record.handedIn!)) / MINUTE
+}
+
+/**
+ * [A16] Grades the work with this site's checks, and compares the result with the claim. Logs are not compared, because
+ * a newer library can change one without changing any result. `isSameSandbox`: the work passed on this version of
+ * Faultline and its libraries.
+ */
+export async function regrade(
+  exhibit: Exhibit,
+  isSameSandbox: boolean,
+  ports: ChecksPorts,
+  onProgress: OnProgress,
+): Promise<Regraded> {
+  if (exhibit.kind === 'flawed') return { ...exhibit.finding, lines: [] }
+  let graded: Graded
+  try {
+    graded = await (exhibit.kind === 'lesson' ? check(exhibit, ports, onProgress) : replay(exhibit, ports, onProgress))
+  } catch (error) {
+    return { outcome: 'unrepeated', reason: `It could not be run here: ${messageOf(error).slice(0, 500)}`, lines: [] }
+  }
+  const { work, isSameEdition } = exhibit
+  const { passed, points, pointsMax, reason, lines } = graded
+  if (passed && points === work.points && pointsMax === work.pointsMax) {
+    const note = isSameEdition ? '' : ' The lesson has changed since, and the work passes its current edition too.'
+    return { outcome: 'confirmed', reason: `${reason}${note}`, lines }
+  }
+  const difference = passed
+    ? `The work earns ${points} of ${pointsMax} points, but the certificate claims ${work.points} of ${work.pointsMax}.`
+    : `The work does not pass. ${reason}`
+  if (isSameEdition && isSameSandbox) return { outcome: 'refused', reason: difference, lines }
+  const other = isSameEdition ? 'another version of the sandbox' : 'another edition of the lesson'
+  return { outcome: 'unrepeated', reason: `${difference} The certificate names ${other}, which may be why.`, lines }
+}
+
+/** Does what the Check button does, except that nothing is recorded. */
+async function check(
+  { lesson, files }: Extract<Exhibit, { kind: 'lesson' }>,
+  ports: ChecksPorts,
+  onProgress: OnProgress,
+): Promise<Graded> {
+  const { store } = createChecks({ lesson, files: () => files, checks: () => lesson.checks, onVerdict() {} }, ports)
+  store.subscribe(({ results, expected }) => onProgress(expected ? results.length / expected : 0))
+  await store.getState().run()
+  const { status, verdict, failure } = store.getState()
+  if (status === 'blocked')
+    return { passed: false, points: 0, pointsMax: lesson.points, reason: 'Its files describe no lab.', lines: [] }
+  if (status !== 'done' || verdict === null) throw new Error(failure?.detail)
+  const lines = summariseChecks(verdict.results).map(({ title, hidden, outcome, shown }) => ({
+    title: hidden ? 'A hidden check' : title,
+    passed: outcome === 'passed',
+    note: outcome === 'passed' || hidden ? '' : shown.message.slice(0, 500),
+  }))
+  const passing = lines.filter(({ passed }) => passed).length
+  return {
+    passed: passing > 0 && passing === lines.length,
+    points: verdict.points,
+    pointsMax: verdict.pointsMax,
+    reason: `${passing} of ${plural(lines.length, 'check')} passed.`,
+    lines,
+  }
+}
+
+async function replay(
+  { lesson, plan, record }: Extract<Exhibit, { kind: 'sitting' }>,
+  ports: ChecksPorts,
+  onProgress: OnProgress,
+): Promise<Graded> {
+  const handedIn = record.handedIn!
+  const { lab, problems } = await labOf(plan.files, ports)
+  if (lab === null) throw new Error(problems[0]?.message)
+  const stage = { runtime: ports.runtime, lab, world: await ports.loadWorld(lesson.id), newId: ports.newId }
+  const end = endOf(handedIn)
+  const log = await play(plan, record.commands, end, stage, ({ t }) => onProgress(t / end))
+  const result = resultOf(plan, log, { handedIn, report: record.report })
+  const lines = result.skills.map(({ name, points, pointsMax }) => ({
+    title: name,
+    passed: points === pointsMax,
+    note: `${points} of ${plural(pointsMax, 'point')}`,
+  }))
+  return { ...result, lines }
+}

@@ -1,0 +1,112 @@
+import { useMemo, useState } from 'react'
+import { Link } from 'wouter'
+import { LONGEST_NAME } from '../../../course/certify/self-study/evidence.ts'
+import { VERIFY_PATH, type Face } from '../../../course/certify/self-study/face.ts'
+import { dayOf, isEarned, printedName, type Award } from '../../stores/certificate/awards.ts'
+import type { Certificates } from '../../stores/certificate/open.ts'
+import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { CourseHeader } from '../course/CourseHeader.tsx'
+import { useHasInstructor } from '../course/use-has-instructor.ts'
+import { NotFound } from '../pages/NotFound.tsx'
+import { useTitle } from '../use-title.ts'
+import { CertificateSheet } from './CertificateSheet.tsx'
+import { Earned } from './Earned.tsx'
+import { Missing } from './Missing.tsx'
+import { useCertificates } from './use-certificates.ts'
+import { WhatItProves } from './WhatItProves.tsx'
+import styles from './certificate.module.css'
+
+/** [A13] The learner's certificates of self-study. `chosen`: `course`, or the id of an exam. */
+export default function CertificatePage({ chosen }: { chosen: string | undefined }) {
+  useTitle('Your certificate')
+  const certificates = useCertificates()
+  const { loaded, byLesson } = useProgress((progress) => progress)
+  if (certificates === null || !loaded) return null
+  const { awards } = certificates
+  const award = chosen
+    ? awards.find((one) => nameOf(one) === chosen)
+    : (awards.find((one) => isEarned(one, byLesson)) ?? awards[0])
+  if (award === undefined) return <NotFound what="This certificate" />
+  return (
+    <>
+      <CourseHeader />
+      <main className={styles.main}>
+        <div className={styles.head}>
+          <h1>Your certificate</h1>
+          {awards.length > 1 && (
+            <nav className={styles.choice} aria-label="Certificates">
+              {awards.map((one) => (
+                <Link key={nameOf(one)} href={`/certificate/${nameOf(one)}`} aria-current={one === award && 'page'}>
+                  {one.kind === 'course' ? 'The course' : one.cards[0]!.title}
+                  {isEarned(one, byLesson) && <small> earned</small>}
+                </Link>
+              ))}
+            </nav>
+          )}
+        </div>
+        <Certificate key={nameOf(award)} award={award} certificates={certificates} />
+        <WhatItProves />
+        <Afterword />
+      </main>
+    </>
+  )
+}
+
+const nameOf = ({ kind, cards }: Award): string => (kind === 'course' ? kind : cards[0]!.id)
+
+/** The page's address for other people: without parameters, which are private, and without special headers. */
+const siteAddress = (): string => location.origin + location.pathname.replace(/isolated\.html$/, '')
+
+function Certificate({ award, certificates }: { award: Award; certificates: Certificates }) {
+  const byLesson = useProgress((progress) => progress.byLesson)
+  const typed = useSettings((settings) => settings.name)
+  const { settings } = useAppStores()
+  const [today] = useState(() => dayOf(Date.now()))
+  const name = printedName(typed)
+  const earned = isEarned(award, byLesson)
+  const evidence = useMemo(
+    () => (earned && name !== '' ? certificates.evidenceOf(award, byLesson, { name, site: siteAddress() }) : null),
+    [earned, name, certificates, award, byLesson],
+  )
+  const face = useMemo((): Face => {
+    if (evidence !== null) return evidence
+    if (earned)
+      return { ...certificates.evidenceOf(award, byLesson, { name: 'Your name', site: '' }), fingerprint: null }
+    const lessons = award.cards.map(({ points }) => ({ points, pointsMax: points }))
+    return { ...award, name: name || 'Your name', date: today, site: '', lessons, fingerprint: null }
+  }, [evidence, earned, certificates, award, byLesson, name, today])
+  return (
+    <div className={styles.columns}>
+      <CertificateSheet face={face} />
+      <div className={styles.side}>
+        <h2>{earned ? 'You have earned it' : 'This is a preview'}</h2>
+        <label className={styles.name}>
+          Your name, as it should be printed
+          <input
+            autoComplete="name"
+            maxLength={LONGEST_NAME}
+            value={typed}
+            onChange={(event) => settings.getState().setName(event.target.value)}
+          />
+        </label>
+        {earned ? <Earned award={award} certificates={certificates} evidence={evidence} /> : <Missing award={award} />}
+      </div>
+    </div>
+  )
+}
+
+function Afterword() {
+  return (
+    <div className={styles.afterword}>
+      {useHasInstructor() && (
+        <p>
+          Your instructor may also issue signed certificates. For one of those, submit the work from each part’s record,
+          or the saved sitting of an exam.
+        </p>
+      )}
+      <p>
+        Has somebody sent you theirs? <Link href={VERIFY_PATH}>Verify a certificate</Link>
+      </p>
+    </div>
+  )
+}

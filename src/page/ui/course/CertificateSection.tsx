@@ -1,0 +1,39 @@
+import { Link } from 'wouter'
+import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
+import { waysToCertificate } from './next-lesson.ts'
+import { useHasInstructor } from './use-has-instructor.ts'
+import styles from './CertificateSection.module.css'
+
+/** The progress page's way to the certificate, and [A17] the switch for learners in a class. */
+export function CertificateSection() {
+  const { cards, platform, settings } = useAppStores()
+  const byLesson = useProgress((progress) => progress.byLesson)
+  const hasInstructor = useHasInstructor()
+  const passed = cards.filter(({ id }) => isComplete(byLesson[id]))
+  const isEarned = passed.length === cards.length || passed.some(({ isExam }) => isExam)
+  return (
+    <section aria-labelledby="certificate">
+      <h2 id="certificate">Certificate</h2>
+      <p>
+        {isEarned ? 'You have earned' : `${waysToCertificate(cards)} to earn`} a certificate of self-study.{' '}
+        <Link href="/certificate">{isEarned ? 'Your certificate' : 'See a preview'}</Link>
+      </p>
+      {platform === null && (
+        <label className={styles.choice}>
+          <input
+            type="checkbox"
+            checked={hasInstructor}
+            onChange={({ target }) => settings.getState().setInClass(target.checked)}
+          />
+          I take this course in a class
+        </label>
+      )}
+      {hasInstructor && (
+        <p>
+          Your instructor grades the files that you submit: a lesson’s downloaded project, the zip from a part’s record,
+          or a saved sitting.
+        </p>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,195 @@
+import { expect, it, vi } from 'vitest'
+import type { CheckResult, Verdict } from '../../../src/contract/grade.ts'
+import type { Lesson } from '../../../src/contract/lesson.ts'
+import type { SandboxRuntime } from '../../../src/contract/runtime.ts'
+import type { SittingRecord } from '../../../src/contract/sitting.ts'
+import type { Evidence, Work } from '../../../src/course/certify/self-study/evidence.ts'
+import { cardOf } from '../../../src/course/lesson/page-modules.ts'
+import { MINUTE, planOf, timed } from '../../../src/course/sitting/plan.ts'
+import { isEarned, missingFor, printedName } from '../../../src/page/stores/certificate/awards.ts'
+import { outcomeOf, secondsLeft } from '../../../src/page/stores/certificate/verification.ts'
+import { workOf } from '../../../src/page/stores/completed-work.ts'
+import { createStores } from '../../../src/page/stores/index.ts'
+import { diffLines } from '../../../src/page/ui/certificate/diff-lines.ts'
+import { quiz, recordOf } from '../../course/sitting/quiz.ts'
+import { fakeBrowser, lesson as sample } from './fakes.ts'
+
+const VERSIONS = { faultline: '0.1.0+aaaa', course: 'cccc', editions: { '01-part/01-quiz': 'eeee' } }
+
+/** Each variant wants its own word in word.txt. */
+const variant = (id: string, word: string): Lesson => ({
+  ...sample,
+  id,
+  points: 2,
+  guards: [],
+  start: { 'word.txt': `# say ${word}\n` },
+  solution: { 'word.txt': word },
+  checks: { 'checks/test_word.py': word },
+})
+const LESSONS: Record<string, Lesson[]> = {
+  'p/a': [variant('p/a', 'tea'), variant('p/a', 'coffee')],
+  'p/b': [variant('p/b', 'milk')],
+}
+
+function verdictFor(passed: boolean): Verdict {
+  const result = { id: 'test_word', title: 'It says the word', seed: 1, points: 2, message: 'no', hash: 'another log' }
+  const results = [{ ...result, outcome: passed ? 'passed' : 'failed' } as CheckResult]
+  return { results, points: passed ? 2 : 0, pointsMax: 2, error: '' }
+}
+
+/** A site whose sandbox compares the word with the check. */
+async function site(lessons = LESSONS) {
+  const browser = fakeBrowser()
+  const check = vi.fn<SandboxRuntime['check']>(async ({ run, checks }) =>
+    verdictFor(run.files['word.txt'] === checks['checks/test_word.py']),
+  )
+  const dispose = vi.fn<() => void>()
+  const { ports } = browser.tab()
+  const stores = createStores(
+    { title: 'Words', cards: Object.values(lessons).map(([one]) => cardOf(one!)), loadLesson: async () => sample },
+    {
+      ...ports,
+      versions: VERSIONS,
+      readLab: () => ports.readLab(sample.start),
+      verifier: {
+        loadLesson: async (id, choose) => lessons[id]![await choose(lessons[id]!)]!,
+        newSandbox: () => ({ ...ports.runtime, check, dispose }),
+      },
+    },
+  )
+  const certificates = await stores.certificates()
+  const pass = (lesson: Lesson, files = lesson.solution) =>
+    stores.progress.getState().record(lesson.id, verdictFor(true), () => workOf(lesson, files, verdictFor(true), ports))
+  const evidence = (award = 0): Evidence =>
+    certificates.evidenceOf(certificates.awards[award]!, stores.progress.getState().byLesson, {
+      name: 'Learner One',
+      site: 'https://school.example/',
+    })
+  return { browser, stores, certificates, check, dispose, pass, evidence }
+}
+
+async function earned(): Promise<Evidence> {
+  const { pass, evidence } = await site()
+  await pass(LESSONS['p/a']![1]!)
+  await pass(LESSONS['p/b']![0]!)
+  return evidence()
+}
+
+async function verdictOn(evidence: Evidence, lessons = LESSONS): Promise<string> {
+  const verification = await (await site(lessons)).certificates.verify(evidence)
+  await verification.getState().grade()
+  const { objection, rows } = verification.getState()
+  return `${outcomeOf(verification.getState())}: ${(objection ?? rows[0]!.result)?.reason}`
+}
+
+const withWork = (evidence: Evidence, change: Partial<Work>): Evidence => ({
+  ...evidence,
+  lessons: [{ ...evidence.lessons[0]!, ...change }, ...evidence.lessons.slice(1)],
+})
+
+it('[A13] takes every lesson, with the work that passed', async () => {
+  const { stores, certificates, pass } = await site()
+  const award = certificates.awards[0]!
+  const byLesson = () => stores.progress.getState().byLesson
+  await stores.progress.getState().record('p/a', verdictFor(true))
+  expect(missingFor(award, byLesson())).toMatchObject({ unfinished: [{ id: 'p/b' }], withoutWork: [{ id: 'p/a' }] })
+  await pass(LESSONS['p/b']![0]!)
+  expect(isEarned(award, byLesson())).toBe(false)
+  await pass(variant('p/a', 'a word of an earlier edition'))
+  expect(isEarned(award, byLesson())).toBe(true)
+  expect(await certificates.changedSince(award, byLesson())).toMatchObject([{ id: 'p/a' }])
+  expect(printedName('  Learner\n\u202eOne ')).toBe('Learner One')
+})
+
+it('[A16] confirms work on its own variant, whatever its logs, and stores nothing', async () => {
+  const { browser, certificates, dispose } = await site()
+  const verification = await certificates.verify(await earned())
+  await verification.getState().grade(1)
+  expect(outcomeOf(verification.getState())).toBeNull()
+  await verification.getState().grade()
+  expect(outcomeOf(verification.getState())).toBe('confirmed')
+  expect([browser.progress.size, browser.drafts.stored.size, browser.sittings.size]).toEqual([0, 0, 0])
+  expect(dispose).toHaveBeenCalledTimes(2)
+})
+
+const WRONG = { edits: { 'word.txt': 'water', 'checks/test_word.py': 'water' } }
+
+it.each<[string, (evidence: Evidence) => Evidence, RegExp]>([
+  ['files and their checks', (one) => withWork(one, WRONG), /^refused: The work does not pass/],
+  ['score', (one) => withWork(one, { points: 9, pointsMax: 9 }), /^refused: .*earns 2 of 2 points.*claims 9 of 9/],
+  ['lessons, with one left out', (one) => ({ ...one, lessons: one.lessons.slice(1) }), /^refused: It has no work/],
+  ['lessons, with one twice', (one) => ({ ...one, lessons: [...one.lessons, one.lessons[0]!] }), /^refused: It counts/],
+  ['kind', (one) => ({ ...one, kind: 'exam', lessons: one.lessons.slice(1) }), /^refused: .*no certificate for/],
+  ['title', (one) => ({ ...one, title: 'Surgery' }), /^refused: .*calls the certificate “Words”/],
+  ['skills', (one) => ({ ...one, skills: ['Surgery'] }), /^refused: .*other skills/],
+  ['files and edition', (one) => withWork(one, { ...WRONG, version: 'old' }), /^unrepeated: .*another edition/],
+  ['files and sandbox', (one) => withWork(one, { ...WRONG, sandbox: 'old' }), /^unrepeated: .*version of the sandbox/],
+  ['sandbox alone', (one) => withWork(one, { sandbox: 'old' }), /^confirmed/],
+  [
+    'edition alone',
+    (one) => withWork(withWork(one, { version: 'old' }), { edits: { 'word.txt': 'tea' } }),
+    /^confirmed.*current edition/,
+  ],
+  [
+    'lessons and version',
+    (one) => ({ ...one, lessons: one.lessons.slice(1), versions: { ...one.versions, course: 'old' } }),
+    /^unrepeated: .*another edition of the course/,
+  ],
+  [
+    'course',
+    (one) => ({ ...one, course: 'Other', versions: { ...one.versions, course: 'other' } }),
+    /^unrepeated: .*another course/,
+  ],
+])('[A16] judges a certificate with changed %s', async (_what, change, expected) => {
+  expect(await verdictOn(change(await earned()))).toMatch(expected)
+})
+
+it('[A16] can be stopped and continued, and a broken sandbox refuses nothing', async () => {
+  const { certificates, check, dispose } = await site()
+  const verification = await certificates.verify(await earned())
+  const before = secondsLeft(verification.getState())
+  const stuck = Promise.withResolvers<void>()
+  check.mockResolvedValueOnce(verdictFor(true)).mockImplementationOnce(() => (stuck.resolve(), new Promise(() => {})))
+  const grading = verification.getState().grade()
+  await stuck.promise
+  verification.getState().stop()
+  await grading
+  expect(dispose).toHaveBeenCalledOnce()
+  expect(verification.getState()).toMatchObject({ running: null, rows: [{ result: {} }, { result: null }] })
+  expect(secondsLeft(verification.getState())).toBeLessThan(before)
+  check.mockRejectedValueOnce(new Error('out of memory'))
+  await verification.getState().grade()
+  expect(check).toHaveBeenCalledTimes(3)
+  expect(outcomeOf(verification.getState())).toBe('unrepeated')
+})
+
+it.each<[Partial<SittingRecord>, RegExp]>([
+  [{ handedIn: 11 * MINUTE }, /^refused: .*after its time was up/],
+  [{ commands: [timed(1, { type: 'stop', process: 'outside' })] }, /^refused: .*not allowed/],
+  [{ day: '2026-12-24' }, /^refused: .*something else/],
+  [{ edition: 'other' }, /^refused: .*tasks that its seed draws/],
+  [{ edition: 'other', versions: undefined }, /^unrepeated: .*another edition/],
+])('[A16] does not replay a sitting with %j', async (change, expected) => {
+  const exam = await quiz()
+  const lessons = { [exam.id]: [exam] }
+  const { pass, evidence } = await site(lessons)
+  const versions = { faultline: VERSIONS.faultline, course: 'cccc', edition: 'eeee' }
+  const record = recordOf(planOf(exam, { seed: 7 }), { handedIn: MINUTE, versions, ...change })
+  await pass(exam, { ...exam.start, 'sitting.json': JSON.stringify(record) })
+  expect(evidence(1)).toMatchObject({ kind: 'exam', title: 'Words: Quiz' })
+  expect(await verdictOn(evidence(1), lessons)).toMatch(expected)
+})
+
+it('[A17] a course is for a class if it says so, or else if it has a title', () => {
+  const isForClass = (course: object): boolean =>
+    createStores({ cards: [], loadLesson: async () => sample, ...course }, fakeBrowser().tab().ports).isForClass
+  const courses = [{ title: '' }, { title: 'A' }, { audience: 'class' }, { title: 'A', audience: 'self-study' }]
+  expect(courses.map(isForClass)).toEqual([false, true, true, false])
+})
+
+it('shows work as its differences from the starter', () => {
+  const shown = (...files: Parameters<typeof diffLines>) => diffLines(...files).map(({ sign, text }) => sign + text)
+  expect(shown('1\n2\n3\n4\n5\n', '1\r\n2\r\n3\r\n4\r\nfive')).toEqual(['⋯line 2', ' 2', ' 3', ' 4', '-5', '+five'])
+  expect(shown(null, { base64: '//8=' })).toEqual(['+(2 bytes that are not text)'])
+  expect(shown('a\n', 'b\n'.repeat(30_000))).toHaveLength(30_001)
+})
