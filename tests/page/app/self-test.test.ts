@@ -47,6 +47,22 @@ it('[W11] isolation is skipped in a package for a learning platform', async () =
   expect(await resultOf(isolationStep(BASE, vi.fn()), [])).toMatchObject({ outcome: 'skipped' })
 })
 
+it('[W11] an isolated page without shared memory, as in WebKitGTK, offers no container', async () => {
+  const headers = { 'cross-origin-opener-policy': 'same-origin', 'cross-origin-embedder-policy': 'require-corp' }
+  const globals = {
+    fetch: async () => new Response(null, { headers }),
+    location: new URL('isolated.html', BASE),
+    navigator: { serviceWorker: {} },
+    isSecureContext: true,
+    crossOriginIsolated: true,
+    SharedArrayBuffer: undefined,
+  }
+  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
+  const found = vi.fn()
+  expect((await resultOf(isolationStep(BASE, found), [])).detail).toContain('no shared memory')
+  expect(found).not.toHaveBeenCalled()
+})
+
 it('[W12] the report has no keys, tokens, paths or names of containers', () => {
   const detail = [
     `${BASE.href}sandbox/site.zip.gz?v=0123456789ab answered 404`,

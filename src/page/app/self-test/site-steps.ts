@@ -1,5 +1,6 @@
 import type { ImageManifest } from '../../../process/image.ts'
 import { get } from '../../../runtime/local/assets.ts'
+import { obstacle, pageEnvironment } from '../../../runtime/webcontainer/environment.ts'
 import type { StepResult } from '../../stores/self-test.ts'
 import { addressesIn } from '../offline/addresses.ts'
 import { failed, passed, skipped, type Step } from './step.ts'
@@ -99,6 +100,8 @@ export const isolationStep = (base: URL, found: (page: 'here' | 'isolated') => v
         `The page has the headers (${policies}), but this browser has not isolated it.`,
         `${ONLY} Open the page in a tab of its own. Safari and other WebKit browsers need \`require-corp\` (${DEPLOY}).`,
       )
+    const lacking = obstacle(pageEnvironment(false))
+    if (lacking) return failed(lacking.message, `${ONLY} ${lacking.help}`)
     found('here')
     return passed(`This page is isolated (${policies}).`, advice)
   },

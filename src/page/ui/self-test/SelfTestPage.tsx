@@ -24,8 +24,8 @@ export default function SelfTestPage() {
       <main className={styles.main}>
         <h1>Self-test</h1>
         <p>
-          Finds out whether labs work in this browser and on this site, and what to do if they don’t. It downloads up to
-          70 MB from this site, and leaves your work untouched.
+          Finds out whether labs work in this browser and on this site, and what to do if they don’t. It downloads about
+          80&nbsp;MB from this site, and leaves your work untouched.
         </p>
         {test === 'not loaded' ? <p role="alert">{NOT_LOADED}</p> : test && <Results test={test} />}
       </main>
