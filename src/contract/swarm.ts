@@ -138,7 +138,7 @@ export type SwarmPlan = z.infer<typeof swarmPlanSchema>
 export const swarmNewsSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('phase'), phase: z.enum(['checking', 'starting', 'searching', 'shrinking']) }),
   z.object({ kind: z.literal('planned'), plan: swarmPlanSchema }),
-  /** One seed has run. `faults` are their types; `cause` is null if nothing broke. */
+  /** One run of a seed is over. `faults` are their types; `cause` is null if nothing broke. */
   z.object({ kind: z.literal('ran'), seed: z.int(), faults: z.array(z.string()), cause: z.nullable(z.string()) }),
   /** A new cause is reported at once, and again when its run has been shortened. */
   z.object({ kind: z.literal('found'), finding: findingSchema, isShortest: z.boolean() }),

@@ -35,6 +35,8 @@ interface Booted {
   world: World
   problem: string | null
   ready: Checkpoint | null
+  /** The run without faults. */
+  calm: Played | null
   baseline: Baseline | null
   baselineViolations: Violation[]
   targets: Targets
@@ -76,10 +78,11 @@ export class Swarm {
     return short.toSorted((a, b) => a.at - b.at || lasts(a) - lasts(b))
   }
 
-  /** What is wrong with this seed's lab without any fault. */
-  async withoutFaults(seed: number): Promise<Violation[]> {
+  /** The run of this seed's lab without any fault, and what is wrong with it. `calm` is null if it does not start. */
+  async withoutFaults(seed: number): Promise<{ calm: Played | null; broken: Violation[] }> {
     const booted = await this.#prepare(seed)
-    return booted.problem === null ? booted.baselineViolations : notStarted(seed, booted).broken
+    const broken = booted.problem === null ? booted.baselineViolations : notStarted(seed, booted).broken
+    return { calm: booted.calm, broken }
   }
 
   /** Runs a seed's lab with these faults and requests, and returns what is wrong with this very run. */
@@ -146,6 +149,7 @@ export class Swarm {
       world,
       problem,
       ready: problem === null ? world.checkpoint() : null,
+      calm: null,
       baseline: null,
       baselineViolations: [],
       targets: { links: [], processes: [], crash: [] },
@@ -153,6 +157,7 @@ export class Swarm {
     this.#booted = booted
     if (problem !== null) return booted
     const played = await play(world, this.#deps.scenario, [])
+    booted.calm = played
     booted.baselineViolations = this.#judge(booted, played)
     booted.baseline = recordBaseline(world, played)
     booted.targets = targetsOf(world, played.seq, this.#deps.lab, this.#deps.scenario.crash)

@@ -1,7 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { aimCrash } from '../../../src/checks/explore/hunt/aim.ts'
 import { operationsOf } from '../../../src/checks/explore/hunt/openapi.ts'
 import { storyOf } from '../../../src/checks/explore/hunt/story.ts'
+import type { Played } from '../../../src/checks/explore/play-scenario.ts'
 import type { Injected } from '../../../src/contract/swarm.ts'
 import { MS } from '../../../src/lib/time.ts'
 
@@ -78,4 +80,18 @@ it('[PG19] a failing run is told in plain words', () => {
   expect(storyOf({ faults: [crash, { at: 700 * MS, kind: 'fault', id: 'b', command }], requests: [] })).toBe(
     'kafka crashed and was restarted after 1.5 s. 200 ms later, connections from api to db were reset for 80 ms.',
   )
+})
+
+it('[PG19] a crash is aimed at the handling of a request that writes', () => {
+  const sent = (method: string, at: number) => ({
+    request: { method },
+    at: at * MS,
+    outcome: { kind: 'http.response', t: (at + 3) * MS },
+  })
+  const calm = { from: 1000 * MS, during: [sent('POST', 1000), sent('POST', 1500), sent('GET', 2000)] } as Played
+  const crash: Injected = { at: 1200 * MS, kind: 'crash', id: 'a', process: 'api', restartAfter: MS }
+  const times = [1, 2, 3, 4].map((seed) => aimCrash(seed, [crash], calm)![0]!.at / MS)
+  expect(times.filter((at) => at >= 500 && at <= 503)).toHaveLength(4)
+  expect(new Set(times).size).toBe(4)
+  expect(aimCrash(1, [], calm)).toBeNull()
 })

@@ -7,6 +7,7 @@ import type { Injected } from '../schedule.ts'
 import { leaveOut } from '../shrink.ts'
 import type { Swarm } from '../swarm.ts'
 import { signatureOf, type Violation } from '../violation.ts'
+import { aimCrash } from './aim.ts'
 import { storyOf, titleOf } from './story.ts'
 
 interface Deps {
@@ -24,41 +25,53 @@ const MAX_REPLAYS = 12
 /** The quiet time before the first action of a shortened run, and after the last thing of interest. */
 const MARGIN = SECOND / 2
 
-/** Names a violation without the numbers of replicas and of resources in a path, which vary from run to run. */
-const causeOf = (violation: Violation): string => signatureOf(violation).replaceAll(/(?<=[/-])\d+\b/g, 'N')
+/**
+ * Names a violation without the numbers of replicas and of resources in a path, which vary from run to run. An
+ * invariant with a wrong body has another cause than one whose request fails.
+ */
+function causeOf(violation: Violation): string {
+  const isWrongBody = violation.rule === 'invariant' && violation.message.includes(' returned ')
+  return signatureOf(violation).replaceAll(/(?<=[/-])\d+\b/g, 'N') + (isWrongBody ? ' (body)' : '')
+}
 
 /** Runs seed after seed, and reports each new way of failing with the shortest run that it finds for it. */
 export async function search(task: Extract<SwarmTask, { kind: 'search' }>, deps: Deps): Promise<void> {
-  const { swarm, tell } = deps
+  const { swarm, scenario, tell } = deps
   const known = new Set(task.known)
   let until: number | undefined
+  let runs = 0
 
-  for (let runs = 0; runs < task.runs && (runs < MIN_RUNS || deps.realNow() < until!); runs++) {
-    const seed = task.firstSeed + runs
-    const report = async (violation: Violation, drawn: Injected[]): Promise<void> => {
-      const cause = causeOf(violation)
-      if (known.has(cause)) return
-      known.add(cause)
-      const hunt = new Hunt(deps, { seed, drawn, cause })
-      if (drawn.length > 0) tell({ kind: 'found', finding: hunt.findingOf(violation, hunt.whole), isShortest: false })
-      tell({ kind: 'phase', phase: 'shrinking' })
-      const finding = await hunt.shorten(violation)
-      if (finding !== null) tell({ kind: 'found', finding, isShortest: true })
-      tell({ kind: 'phase', phase: 'searching' })
-    }
+  async function report(seed: number, drawn: Injected[], violation: Violation): Promise<void> {
+    const cause = causeOf(violation)
+    if (known.has(cause)) return
+    known.add(cause)
+    const hunt = new Hunt(deps, { seed, drawn, cause })
+    if (drawn.length > 0) tell({ kind: 'found', finding: hunt.findingOf(violation, hunt.whole), isShortest: false })
+    tell({ kind: 'phase', phase: 'shrinking' })
+    const finding = await hunt.shorten(violation)
+    if (finding !== null) tell({ kind: 'found', finding, isShortest: true })
+    tell({ kind: 'phase', phase: 'searching' })
+  }
 
-    const anyway = await swarm.withoutFaults(seed)
-    for (const violation of anyway) await report(violation, [])
+  for (let seed = task.firstSeed; runs < task.runs && (runs < MIN_RUNS || deps.realNow() < until!); seed++) {
+    const { calm, broken: anyway } = await swarm.withoutFaults(seed)
+    for (const violation of anyway) await report(seed, [], violation)
     // Faults cannot tell anything about a lab that does not start, or that stops by itself.
-    if (anyway.some(({ rule }) => rule === 'stopped')) return
+    if (calm === null || anyway.some(({ rule }) => rule === 'stopped')) return
     if (until === undefined) tell({ kind: 'phase', phase: 'searching' })
     until ??= deps.realNow() + task.ms
 
-    const { broken, injected } = await swarm.run(seed)
-    const violation = broken.find((one) => !anyway.some((other) => causeOf(other) === causeOf(one)))
-    const faults = injected.map((fault) => (fault.kind === 'crash' ? 'crash' : fault.command.spec.type))
-    tell({ kind: 'ran', seed, faults, cause: violation ? causeOf(violation) : null })
-    if (violation) await report(violation, injected)
+    const judge = async (injected: Injected[], broken: Violation[]): Promise<void> => {
+      const violation = broken.find((one) => !anyway.some((other) => causeOf(other) === causeOf(one)))
+      const faults = injected.map((fault) => (fault.kind === 'crash' ? 'crash' : fault.command.spec.type))
+      runs++
+      tell({ kind: 'ran', seed, faults, cause: violation ? causeOf(violation) : null })
+      if (violation) await report(seed, injected, violation)
+    }
+    const { injected, broken } = await swarm.run(seed)
+    await judge(injected, broken)
+    const aimed = runs < task.runs ? aimCrash(seed, injected, calm) : null
+    if (aimed !== null) await judge(aimed, await swarm.attempt(seed, aimed, scenario.requests))
   }
 }
 
@@ -70,7 +83,7 @@ export async function retry(finding: Finding, deps: Deps): Promise<void> {
   const hunt = new Hunt(deps, finding)
   const broken = await hunt.attempt(finding.trial)
   // What fails even without faults is a finding of its own, unless it keeps the lab from running at all.
-  const anyway = new Set((await deps.swarm.withoutFaults(finding.seed)).map(causeOf))
+  const anyway = new Set((await deps.swarm.withoutFaults(finding.seed)).broken.map(causeOf))
   const violation = hunt.sameIn(broken) ?? broken.find((one) => one.rule === 'stopped' || !anyway.has(causeOf(one)))
   const outcome: SwarmNews = violation
     ? { kind: 'failed-again', finding: hunt.findingOf(violation, finding.trial) }

@@ -6,7 +6,7 @@ import { wordsOf } from '../scenario.ts'
 import type { Injected } from '../schedule.ts'
 
 const duration = (ns: Ns): string =>
-  ns < SECOND ? `${Math.round(ns / MS)} ms` : `${Number((ns / SECOND).toFixed(1))} s`
+  ns < SECOND ? `${Number((ns / MS).toFixed(ns < 10 * MS ? 1 : 0))} ms` : `${Number((ns / SECOND).toFixed(1))} s`
 
 /** Shortens "POST http://orders:8001/items" to "POST /items". */
 const withoutHosts = (text: string): string => text.replaceAll(/\b([A-Z]+) https?:\/\/[^\s/]+\/?/g, '$1 /')
@@ -26,7 +26,9 @@ export function storyOf({ faults, requests }: Trial, sentAt?: Ns): string {
     const words = faultInWords(fault)
     return `${when}${i === 0 ? words : words.replace(/^(The|Connections|Data|Requests) /, (word) => word.toLowerCase())}.`
   })
-  const request = requests.find(({ at }) => at === sentAt) ?? (requests.length === 1 ? requests[0] : undefined)
+  const request =
+    requests.find(({ at }) => at === sentAt) ??
+    (requests.length === 1 ? requests[0] : requests.findLast(({ at }) => at <= first.at && first.at - at < 100 * MS))
   if (request !== undefined) {
     const fault = faults.findLast(({ at }) => at <= request.at) ?? first
     const what = `${faults.length === 1 ? 'the' : fault === first ? 'the first' : 'a later'} ${fault.kind === 'crash' && faults.length === 1 ? 'crash' : 'fault began'}`
@@ -51,11 +53,12 @@ function effectOf(spec: FaultSpec, from: string, to: string): string {
     case 'loss':
       return `The link ${link} lost ${spec.percent} % of its packets`
     case 'reset_peer':
-      return `Connections ${link} were reset`
+      // With a timeout, the fault discards data until the reset, and may end before it.
+      return spec.timeout ? `The link ${link} discarded data or reset connections` : `Connections ${link} were reset`
     case 'timeout':
       return `The link ${link} delivered nothing`
     case 'down':
-      return `${to} refused connections from ${from}`
+      return `${to} dropped and refused connections from ${from}`
     case 'partition':
       return `The link ${link} was cut`
     case 'bandwidth':

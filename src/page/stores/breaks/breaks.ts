@@ -47,6 +47,7 @@ export function createBreaks(
   const { workspace, run, ui, closed } = project
   /** Cancels the search or the retry that is under way. */
   let working = new AbortController()
+  let nextSeed = 1
   let sent = withSent([], run.store.getState().replaced?.commands ?? [])
 
   /** The learner's requests, including those of runs that have been replaced since the project was opened. */
@@ -115,6 +116,7 @@ export function createBreaks(
       if (news.kind === 'phase') set({ phase: news.phase })
       else if (news.kind === 'planned') set({ searched: on, plan: get().plan ?? news.plan })
       else if (news.kind === 'ran') {
+        nextSeed = news.seed + 1
         set({ runs: get().runs + 1, faults: [...get().faults, ...news.faults] })
         const before = news.cause === null ? undefined : foundBy(news.cause)
         if (before) change(before.finding.cause, { count: before.count + 1 })
@@ -131,7 +133,7 @@ export function createBreaks(
       scenario,
       sent: sentSoFar(),
       checks: { ...project.checks() },
-      firstSeed: get().runs + 1,
+      firstSeed: get().runs === 0 ? 1 : nextSeed,
       known: get().found.map(({ finding }) => finding.cause),
       ...BUDGET,
     })
