@@ -11,8 +11,11 @@ export async function contentOf(file: SiteFile, body: ReadableStream<Bytes>): Pr
   const decode = file.xz !== undefined ? unxz : file.gz !== undefined ? gunzip : collected
   const content = await decode(body).catch(() => null)
   if (content?.size === file.size) return content
-  throw new Error(`${file.path} arrived incomplete or damaged. Check your connection, and reload the page.`)
+  throw damagedError(file)
 }
+
+export const damagedError = ({ path }: Pick<SiteFile, 'path'>): Error =>
+  new Error(`${path} arrived incomplete or damaged. Check your connection, and reload the page.`)
 
 const collected = (stream: ReadableStream<Bytes>): Promise<Blob> => new Response(stream).blob()
 

@@ -43,7 +43,10 @@ test('[L1] a sandbox that came packed over a network: a run hashes as on Node, a
   try {
     const fetched: string[] = []
     page.on('request', (request) => {
-      if (request.url().includes('/sandbox/')) fetched.push(path.basename(new URL(request.url()).pathname))
+      const name = path.basename(new URL(request.url()).pathname)
+      // The manifest is fetched again, to confirm that the site has not changed.
+      const isAgain = name === 'manifest.json' && fetched.includes(name)
+      if (request.url().includes('/sandbox/') && !isAgain) fetched.push(name)
     })
     await page.goto(server.url)
     await page.addScriptTag({ content: await bundleWorker('tests/runtime/browser-entry.ts') })

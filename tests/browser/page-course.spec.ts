@@ -130,14 +130,12 @@ test('[K4] a finished part gives a record with the work, and progress goes to an
   await page.goto('./#/progress')
   const [saved] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save progress' }).click(),
+    page.getByRole('button', { name: 'Download a backup' }).click(),
   ])
   const other = await browser.newPage()
   await other.goto('./#/progress')
   await other.getByLabel('Progress file').setInputFiles(await saved.path())
-  await expect(other.getByText(/^Loaded the results of/)).toContainText(
-    'Your files came along for “Your first endpoint”.',
-  )
+  await expect(other.getByText('Restored your files for “Your first endpoint”.')).toBeVisible()
   await other.reload()
   await expect(other.getByRole('link', { name: 'Your record' })).toBeVisible()
   await other.getByText(/^Results of \d+ lessons/).click()

@@ -33,6 +33,7 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
     folderJournal: ['src/page/stores/persist/local.ts', 'unwrittenSchema'],
     answers: ['src/page/stores/persist/local.ts', 'answersSchema'],
     settings: ['src/page/stores/settings.ts', 'settingsSchema'],
+    backups: ['src/page/stores/backup/reminder.ts', 'logSchema'],
     sittingClock: ['src/page/stores/sitting/saved-sitting.ts', 'clockSchema'],
   },
   'progress-file': {

@@ -5,9 +5,11 @@ import { resultsCsv, resultsJson } from '../../src/cli/grade/tables.ts'
 import type { Lesson, LessonCard } from '../../src/contract/lesson.ts'
 import { credentialOf } from '../../src/course/certify/credential.ts'
 import { keyOf, writeResumeData } from '../../src/page/app/lms/resume-data.ts'
+import { openBackupStorage } from '../../src/page/stores/persist/backup-storage.ts'
 import { openDatabase } from '../../src/page/stores/persist/database.ts'
 import {
   answersOf,
+  chosenVariantsOf,
   journalOf,
   localFolderJournal,
   localSettings,
@@ -58,6 +60,8 @@ it('local storage keeps its keys', async () => {
     journalOf(owner).write('LESSON', [])
     sittingsOf(owner).write('SITTING', {})
     answersOf(owner).write('LESSON', [])
+    chosenVariantsOf(owner).write('LESSON', 0)
+    openBackupStorage(owner).log.write({})
   }
   localFolderJournal.write('FOLDER', {})
   localSettings.write({})

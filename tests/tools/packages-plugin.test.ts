@@ -1,6 +1,7 @@
 import type { Plugin } from 'vite'
 import { afterEach, expect, it, vi } from 'vitest'
 import { PackStore } from '../../src/cli/packs/store.ts'
+import { sha256 } from '../../src/cli/system/files.ts'
 import type { SitePackage } from '../../src/lab/packages/site.ts'
 import { lessonPackages } from '../../tools/vite/packages.ts'
 import { course, lesson } from '../cli/course.ts'
@@ -9,7 +10,13 @@ import { tempFolder } from './temp.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
-const PACKS = new PackStore().all().map(({ name, version, requires, key }) => ({ name, version, requires, key }))
+const PACKS = new PackStore().all().map(({ name, version, requires, key, archive }) => ({
+  name,
+  version,
+  requires,
+  key,
+  archiveSha256: sha256(archive),
+}))
 const fileOf = ({ key }: SitePackage): string => `packages/${key}.zip`
 
 async function built(root: string): Promise<{ list: SitePackage[]; files: string[] }> {
@@ -37,6 +44,7 @@ it('[P10] a build has the packages that its lessons ask for, each in a file of i
       version: '1.5',
       requires: [],
       key: expect.stringMatching(/^planted-words-1\.5-[0-9a-f]{12}$/) as string,
+      archiveSha256: expect.stringMatching(/^[0-9a-f]{64}$/) as string,
     },
     ...PACKS,
   ])

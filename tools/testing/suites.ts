@@ -378,6 +378,11 @@ export const SUITES: Suite[] = [
     files: ['tests/browser/playground.spec.ts'],
     dependsOn: [...LAB, ...PAGE, 'lessons/04-resilience'],
   },
+  {
+    name: 'browser-backups',
+    files: ['tests/browser/page-backup.spec.ts', 'tests/browser/page-updated.spec.ts'],
+    dependsOn: [...LAB, ...PAGE, ...SITTINGS],
+  },
   // The last row includes all pages that no other row names.
   {
     name: 'browser-pages',

@@ -2,9 +2,10 @@ import type { Packages } from '../../contract/lab.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import type { LessonOnDisk } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
-import type { SitePackage } from '../../lab/packages/site.ts'
+import type { ServedPackage } from '../../lab/packages/site.ts'
 import { PackStore } from '../packs/store.ts'
 import { metadataIn } from '../../lab/packages/wheel.ts'
+import { sha256 } from '../system/files.ts'
 import { withPackagesSaid } from './provide.ts'
 
 /**
@@ -13,7 +14,7 @@ import { withPackagesSaid } from './provide.ts'
  */
 export async function packagesOfCourse(
   lessons: readonly LessonOnDisk[],
-): Promise<{ list: SitePackage[]; packages: Packages }> {
+): Promise<{ list: ServedPackage[]; packages: Packages }> {
   const packages: Packages = {}
   for (const { lesson, folder } of lessons) {
     for (const files of [lesson.start, overlay(lesson.start, lesson.solution)]) {
@@ -22,5 +23,10 @@ export async function packagesOfCourse(
     }
   }
   for (const { key, archive } of new PackStore().all()) packages[key] = archive
-  return { list: Object.entries(packages).map(([key, archive]) => ({ ...metadataIn(archive), key })), packages }
+  const list = Object.entries(packages).map(([key, archive]) => ({
+    ...metadataIn(archive),
+    key,
+    archiveSha256: sha256(archive),
+  }))
+  return { list, packages }
 }

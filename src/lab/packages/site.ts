@@ -21,6 +21,11 @@ export interface Downloaded extends SitePackage {
   sha256: string
 }
 
+/** A site's package with the hash of its file, which the page verifies. */
+export interface ServedPackage extends SitePackage {
+  archiveSha256: string
+}
+
 export interface Site {
   /** The packages of the sandbox. `requires`: what their extras need. */
   here: readonly { name: string; version: string; requires?: readonly string[] }[]

@@ -9,8 +9,14 @@ import type { OutsideWorld } from '../../contract/world.ts'
 import type { LabReading } from '../../lab/read-lab.ts'
 import { toHex } from '../../lib/bytes.ts'
 import { openDatabase } from '../stores/persist/database.ts'
-import { answersOf, journalOf, localFolderJournal, localSettings, sittingsOf } from '../stores/persist/local.ts'
-import { attempt, readJson } from '../stores/persist/storage.ts'
+import {
+  answersOf,
+  chosenVariantsOf,
+  journalOf,
+  localFolderJournal,
+  localSettings,
+  sittingsOf,
+} from '../stores/persist/local.ts'
 import { openTabChannel } from '../stores/persist/tabs.ts'
 import {
   createStores,
@@ -23,6 +29,7 @@ import {
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
+import { isPageOutdated } from '../ui/page-version.ts'
 import { builtLab, keepLab } from './built-labs.ts'
 import { chosenRuntime } from './chosen-runtime.ts'
 import { chosenVariant, linkedVariant } from './chosen-variant.ts'
@@ -93,11 +100,11 @@ export async function compose(platform?: Platform): Promise<AppStores> {
   const loadOwn = (id: string, link?: RunLink): Promise<Lesson> =>
     loadLesson(id, async (variants) => {
       if (link) return linkedVariant(variants, link.start, (await import('./run-links.ts')).digestOf)
-      const key = `faultline:variant:${owner === '' ? '' : `${owner}:`}${id}`
+      const chosen = chosenVariantsOf(owner)
       return chosenVariant(variants, {
         draft: await database.drafts.load(id).catch(() => null),
-        kept: readJson(key),
-        keep: (variant) => void attempt((storage) => storage.setItem(key, String(variant))),
+        kept: chosen.read(id),
+        keep: (variant) => chosen.write(id, variant),
         draw: (below) => crypto.getRandomValues(new Uint32Array(1))[0]! % below,
       })
     })
@@ -142,6 +149,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
       ),
     importProject: async (source, watcher) => (await import('./import/in-page.ts')).importInPage(source, watcher),
     verifier: { loadLesson, newSandbox: () => lazyRuntime(() => ownRuntime(null)) },
+    backups: async () => (await import('../stores/persist/backup-storage.ts')).openBackupStorage(owner),
     versions,
     tabs: openTabChannel(owner),
     platform: platform?.store,
@@ -158,7 +166,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
 async function ownRuntime(host: string | null): Promise<SandboxRuntime> {
   if (host !== null) return hostRuntime(host)
   const { createLocalRuntime } = await import('../../runtime/local/index.ts')
-  return createLocalRuntime(new URL('sandbox/', document.baseURI).href)
+  return createLocalRuntime(new URL('sandbox/', document.baseURI).href, isPageOutdated)
 }
 
 const webContainer = async () => (await import('./web-container.ts')).pageWebContainer()

@@ -30,8 +30,8 @@ declare module 'virtual:lesson-search' {
 
 /** Made by the packages plugin: Python packages that lessons use in addition to the sandbox's. */
 declare module 'virtual:packages' {
-  import type { SitePackage } from '../../lab/packages/site.ts'
-  const packages: SitePackage[]
+  import type { ServedPackage } from '../../lab/packages/site.ts'
+  const packages: ServedPackage[]
   export default packages
 }
 

@@ -3,22 +3,26 @@ import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { PackUse } from '../../contract/packs.ts'
 import { withSitePackages, type Site } from '../../lab/packages/site.ts'
+import { fetchOk, retryUnlessUpdated, tabManifest, verified } from '../../lib/site-download.ts'
 import type { ImageManifest } from '../../process/image.ts'
+import { isPageOutdated } from '../ui/page-version.ts'
 
 /** The packages of this site. Each is fetched for the first lab that uses it. */
 const fetched = new Map<string, Promise<Uint8Array>>()
-let here: Promise<Site['here']> | null = null
 
-async function get(path: string): Promise<Response> {
-  const response = await fetch(new URL(path, document.baseURI))
-  if (!response.ok) throw new Error(`${path} answered ${response.status}`)
-  return response
+/** [K20] The page's own code lists these files, so they can only differ if the page is outdated. */
+async function download(key: string): Promise<Uint8Array> {
+  const file = { path: `packages/${key}.zip`, sha256: packages.find((one) => one.key === key)!.archiveSha256 }
+  const address = new URL(file.path, document.baseURI).href
+  const content = await retryUnlessUpdated(
+    async (init) => verified(file, await (await fetchOk(address, init)).blob()),
+    isPageOutdated,
+  )
+  return new Uint8Array(await content.arrayBuffer())
 }
 
 function archive(key: string): Promise<Uint8Array> {
-  const known =
-    fetched.get(key) ??
-    get(`packages/${key}.zip`).then(async (response) => new Uint8Array(await response.arrayBuffer()))
+  const known = fetched.get(key) ?? download(key)
   fetched.set(key, known)
   known.catch(() => fetched.delete(key))
   return known
@@ -26,10 +30,7 @@ function archive(key: string): Promise<Uint8Array> {
 
 /** The packages that the page has for a lesson or for a project. */
 export async function siteFor(use: PackUse): Promise<Site> {
-  here ??= get('sandbox/manifest.json').then(async (response) => ((await response.json()) as ImageManifest).packages)
-  here.catch(() => {
-    here = null
-  })
+  const here = tabManifest<ImageManifest>(new URL('sandbox/', document.baseURI).href).then((image) => image.packages)
   if (use === 'lesson') return { here: await here, packages, get: archive }
   const [builtIn, { default: extras }, { downloadedArchive, listDownloaded }] = await Promise.all([
     here,

@@ -22,6 +22,7 @@ import type {
   SourceProblem,
   WorldCommand,
 } from './contract.ts'
+import type { BackupStorage } from './backup/types.ts'
 import type { PlatformStore } from './learning-platform.ts'
 import type { ImportProject } from './playground/import.ts'
 import type { ProjectStorage } from './playground/types.ts'
@@ -98,6 +99,8 @@ export interface StorePorts {
   importProject?: ImportProject
   /** Without it, there are no certificates of self-study. */
   verifier?: VerifierPorts
+  /** Loaded when first used. Without it, a backup has only the lessons of this course, and nothing reminds of one. */
+  backups?(): Promise<BackupStorage>
   /** What the site was built from. */
   versions?: SiteVersions | undefined
   timers: Timers
@@ -259,7 +262,8 @@ export interface SettingsStorage {
 /** The learner's answers to the questions in each lesson's text. */
 export interface AnswerStorage {
   read(lessonId: string): string[]
-  write(lessonId: string, answers: readonly string[]): void
+  /** Returns false if the browser refuses. */
+  write(lessonId: string, answers: readonly string[]): boolean
 }
 
 /** Synchronous, because a tab may be killed at any moment. `write` returns false if the browser refuses. */

@@ -1,14 +1,35 @@
 import * as z from 'zod/mini'
 import { fileEditsSchema, filesSchema } from '../../contract/files.ts'
 import { issueText } from '../../contract/schema-error-text.ts'
+import { sittingRecordSchema } from '../../contract/sitting.ts'
+import { isRecord } from '../../lib/is-record.ts'
 import type { Draft } from './persist/types.ts'
+import type { Project } from './playground/types.ts'
 import type { LessonProgress } from './ports.ts'
+import { settingsSchema, type Settings } from './settings.ts'
+import { incidentSchema, type Incident } from './sitting/incident-history.ts'
+import { clockSchema, type Kept } from './sitting/saved-sitting.ts'
 
-/** A learner's progress as a file, for use in another browser. */
-interface ProgressFile {
+/**
+ * [K18] A backup of a learner's work. The earliest files have only `lessons`, and later ones `drafts` too. Further
+ * keys do not change the version, because readers ignore those that they do not know.
+ */
+export interface ProgressFile {
   lessons: LessonProgress[]
-  /** The learner's files. Older progress files lack them. */
   drafts: Draft[]
+  projects: Project[]
+  sittings: BackedUpSitting[]
+  incidents: Incident[]
+  answers: { lessonId: string; answers: string[] }[]
+  variants: { lessonId: string; variant: number }[]
+  settings: Partial<Settings>
+}
+
+export interface BackedUpSitting extends Kept {
+  /** The candidate has saved the sitting's own file. */
+  isSaved: boolean
+  /** The files in its editor, including changes that were not deployed. */
+  draft?: Draft
 }
 
 const FORMAT = 'faultline-progress'
@@ -42,24 +63,70 @@ const draftSchema = z.object({
   active: text,
   start: z.optional(filesSchema),
 })
-const contentSchema = z.object({ lessons: z.array(lessonSchema), drafts: z._default(z.array(draftSchema), []) })
+/** These become parts of keys in the browser's storage, where a colon separates the owner. */
+const lessonId = text.check(z.regex(/^[^:]+\/[^:]+$/, 'is not the id of a lesson'))
+const projectSchema = z.object({
+  id: text.check(z.regex(/^[\w-]{1,80}$/, 'is not the id of a project')),
+  name: text,
+  created: count,
+  changed: count,
+  lesson: z.optional(text),
+  files: filesSchema,
+} satisfies Record<keyof Project, unknown>)
+const sittingSchema = z.object({
+  record: z.extend(sittingRecordSchema, { lesson: lessonId }),
+  clock: clockSchema,
+  isSaved: z.boolean(),
+  draft: z.optional(draftSchema),
+})
+const listOf = <Item extends z.ZodMiniType>(item: Item) => z._default(z.array(item), [])
+const contentSchema = z.object({
+  lessons: z.array(lessonSchema),
+  drafts: listOf(draftSchema),
+  projects: listOf(projectSchema),
+  sittings: listOf(sittingSchema),
+  incidents: listOf(incidentSchema),
+  answers: listOf(z.object({ lessonId, answers: z.array(text) })),
+  variants: listOf(z.object({ lessonId, variant: z.int().check(z.minimum(0)) })),
+  settings: z._default(z.partial(settingsSchema), {}),
+})
 const fileSchema = z.looseObject({ format: z.literal(FORMAT), version: z.number(), lessons: z.array(z.unknown()) })
 
-export const writeProgress = ({ lessons, drafts }: ProgressFile, now: number): string =>
-  `${JSON.stringify({ format: FORMAT, version: VERSION, saved: new Date(now).toISOString(), lessons, drafts }, null, 2)}\n`
+export const writeProgress = (content: Partial<ProgressFile>, now: number): string =>
+  `${JSON.stringify({ format: FORMAT, version: VERSION, saved: new Date(now).toISOString(), ...content }, null, 2)}\n`
 
-/** Parses a progress file. Throws an error in words for the learner if the text is not one. */
-export function readProgress(source: string): ProgressFile {
+/**
+ * Parses a backup. Damaged entries are left out and described in `damaged`, so that they do not cost the learner the
+ * rest. Throws an error in words for the learner if the text is not a backup.
+ */
+export function readProgress(source: string): ProgressFile & { damaged: string[] } {
   const file = fileSchema.safeParse(parse(source))
-  if (!file.success) throw new Error('This file holds no progress. Choose a file that “Save progress” has made.')
+  if (!file.success) throw new Error(whyNoBackup(source))
   if (file.data.version > VERSION)
-    throw new Error('This file is from a newer version of this page. Reload the page, then load the file again.')
-  const content = contentSchema.safeParse(file.data)
-  if (content.success) return content.data as ProgressFile
-  const [issue] = content.error.issues
-  throw new Error(
-    `This file is damaged: ${issue?.path.join('.')}: ${issueText(issue?.message ?? '')}. Save your progress again in the other browser.`,
+    throw new Error('This backup is from a newer version of this page. Reload the page, then restore it again.')
+  const read = contentSchema.safeParse(file.data)
+  if (read.success) return { ...(read.data as ProgressFile), damaged: [] }
+  const damaged = new Map(
+    read.error.issues.map(({ path, message }) => [
+      path.slice(0, 2).join('.'),
+      `${path.join('.')}: ${issueText(message)}`,
+    ]),
   )
+  const intact = Object.entries(file.data).flatMap(([key, section]) => {
+    if (damaged.has(key)) return []
+    const isIntact = (at: string | number): boolean => !damaged.has(`${key}.${at}`)
+    if (Array.isArray(section)) return [[key, section.filter((_, i) => isIntact(i))]]
+    return isRecord(section) ? [[key, Object.fromEntries(Object.entries(section).filter(([at]) => isIntact(at)))]] : []
+  })
+  return { ...(contentSchema.parse(Object.fromEntries(intact)) as ProgressFile), damaged: [...damaged.values()] }
+}
+
+function whyNoBackup(source: string): string {
+  const start = source.slice(0, 200)
+  if (source.trim() === '' || start.includes(`"${FORMAT}"`))
+    return 'This backup is incomplete or damaged. Copy it again, or download a new one in the browser that has your work.'
+  const what = start.includes('"faultline-sitting"') ? 'a sitting for grading, not a backup' : 'not a backup'
+  return `This file is ${what}. Choose a file that was made with “Download a backup”.`
 }
 
 function parse(source: string): unknown {

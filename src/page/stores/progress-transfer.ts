@@ -1,70 +1,122 @@
+import { messageOf } from '../../lib/error-message.ts'
+import { FULL, passedOnly, readDraft, restoreDraft } from './backup/drafts.ts'
+import { backUpProjects, restoreProject } from './backup/projects.ts'
+import { backUpSettings, restoreSettings } from './backup/settings.ts'
+import { backUpSitting, nameOf, restoreSitting, TODAY } from './backup/sittings.ts'
+import type { Restored } from './backup/types.ts'
 import type { LessonCard } from './contract.ts'
-import { isSame } from './files.ts'
-import { replaceDraft } from './persist/replace-draft.ts'
-import { loadDraft } from './persist/autosave.ts'
-import type { Draft } from './persist/types.ts'
-import type { LessonProgress, StorePorts } from './ports.ts'
-import { readProgress, writeProgress } from './progress-file.ts'
+import { draftIdOf } from './playground/ids.ts'
+import type { Projects } from './playground/types.ts'
+import type { StorePorts } from './ports.ts'
+import { readProgress, writeProgress, type ProgressFile } from './progress-file.ts'
 import type { ProgressStore } from './progress.ts'
+import type { SettingsStore } from './settings.ts'
+import { readIncidents, recordIncident } from './sitting/incident-history.ts'
 
-type Ports = Pick<StorePorts, 'drafts' | 'journal' | 'tabs' | 'newId' | 'now'>
-
-/** The result of loading a progress file into this browser. Lessons are listed by id. */
-export interface Brought {
-  /** The number of lessons with results in the file. */
-  results: number
-  /** Lessons whose files were taken over. */
-  files: string[]
-  /** Lessons whose files the learner had changed differently in this browser. These files were kept. */
-  kept: string[]
-  /** Why files could not be stored, in words for the learner; '' if there was no problem. */
-  problem: string
+interface App {
+  cards: readonly LessonCard[]
+  progress: ProgressStore
+  settings: SettingsStore
+  projects(): Promise<Projects>
 }
 
-/** Returns the learner's results and files as the text of a progress file. */
-export async function saveProgress(
-  cards: readonly LessonCard[],
-  progress: ProgressStore,
-  ports: Ports,
-): Promise<string> {
-  const drafts = await Promise.all(cards.map(async ({ id }) => (await loadDraft(id, ports)).draft))
-  return writeProgress(
-    { lessons: Object.values(progress.getState().byLesson), drafts: drafts.filter((draft) => draft !== null) },
-    ports.now(),
-  )
-}
+/** The drafts of sittings and projects are backed up with those. */
+const isLesson = (id: string): boolean => id.includes('/') && !id.includes('@') && !id.startsWith(draftIdOf(''))
 
-/**
- * Loads a progress file. Its files are taken over only for lessons in which the learner has changed none here. Rejects
- * if the text is not a progress file.
- */
-export async function loadProgress(text: string, progress: ProgressStore, ports: Ports): Promise<Brought> {
-  const { lessons, drafts } = readProgress(text)
-  await progress.getState().merge(lessons)
-  const brought: Brought = { results: lessons.length, files: [], kept: [], problem: '' }
-  for (const draft of [...drafts, ...passedOnly(lessons, drafts)]) {
-    const { draft: before, problem: unread } = await loadDraft(draft.lessonId, ports)
-    const own = before?.edits ?? {}
-    if (hasSameEdits(draft.edits, own) || Object.keys(draft.edits).length === 0) continue
-    if (Object.keys(own).length > 0) {
-      brought.kept.push(draft.lessonId)
-      continue
-    }
-    const problem = unread === '' ? await replaceDraft(draft, ports) : unread
-    if (problem === '') brought.files.push(draft.lessonId)
-    else brought.problem = problem
+/** [K18] Returns all of the learner's work as the text of a backup. `warn` is told why a part could not be read. */
+export async function saveProgress(app: App, ports: StorePorts, warn: (problem: string) => void): Promise<string> {
+  const [browser, drafted] = await Promise.all([ports.backups?.(), ports.drafts.ids?.().catch(() => [])])
+  const ids = [...new Set([...app.cards.map(({ id }) => id), ...(drafted ?? []), ...(browser?.names() ?? [])])]
+  const lessons = ids.filter(isLesson)
+  await readOtherTabs(app, ports)
+  const [drafts, sittings, projects] = await Promise.all([
+    Promise.all(lessons.map((id) => readDraft(id, ports, warn))),
+    Promise.all([...lessons, TODAY].map((name) => backUpSitting(name, ports, warn))),
+    app
+      .projects()
+      .then(backUpProjects)
+      .catch((error: unknown) => void warn(messageOf(error))),
+  ])
+  const content: ProgressFile = {
+    lessons: Object.values(app.progress.getState().byLesson),
+    drafts: drafts.filter((draft) => draft !== null),
+    projects: projects ?? [],
+    sittings: sittings.filter((sitting) => sitting !== null),
+    incidents: readIncidents(ports.sittings),
+    answers: lessons.flatMap((lessonId) => {
+      const answers = ports.answers?.read(lessonId) ?? []
+      return answers.length === 0 ? [] : [{ lessonId, answers }]
+    }),
+    variants: lessons.flatMap((lessonId) => {
+      const variant = browser?.variants.read(lessonId)
+      return typeof variant === 'number' ? [{ lessonId, variant }] : []
+    }),
+    settings: backUpSettings(app.settings.getState()),
   }
-  return brought
+  return writeProgress(content, ports.now())
 }
 
-/** Older progress files contain the learner's files only for lessons that have passed. */
-function passedOnly(lessons: readonly LessonProgress[], drafts: readonly Draft[]): Draft[] {
-  return lessons.flatMap(({ lessonId, work }) => {
-    if (work === undefined || drafts.some((draft) => draft.lessonId === lessonId)) return []
-    const open = Object.keys(work.edits).filter((path) => work.edits[path] !== null)
-    return [{ lessonId, version: 0, edits: work.edits, open, active: open[0] ?? '' }]
+/** Other tabs may have stored results since this one read them. */
+async function readOtherTabs({ progress }: App, ports: StorePorts): Promise<void> {
+  const { byLesson, merge } = progress.getState()
+  const stored = await ports.progress.load().catch(() => [])
+  await merge(stored.filter((one) => JSON.stringify(one) !== JSON.stringify(byLesson[one.lessonId])))
+}
+
+/** [K19] Merges a backup into this browser's work, and replaces none of that. Rejects if the text is not a backup. */
+export async function loadProgress(text: string, app: App, ports: StorePorts): Promise<Restored> {
+  const file = readProgress(text)
+  const { lessons, drafts } = file
+  const named = new Set([...lessons, ...drafts].map(({ lessonId }) => lessonId))
+  const restored: Restored = {
+    ...{ results: lessons.length, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0 },
+    ...{ answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
+    unknown: [...named].filter((id) => !app.cards.some((card) => card.id === id)),
+    hasSettings: restoreSettings(file.settings, app.settings),
+  }
+  /** If one item cannot be stored, the others are still restored. */
+  async function each<T>(items: readonly T[], restore: (item: T) => Promise<void> | void): Promise<void> {
+    for (const item of items) {
+      try {
+        await restore(item)
+      } catch (error) {
+        restored.problem = messageOf(error)
+      }
+    }
+  }
+
+  await app.progress.getState().merge(lessons)
+  if (lessons.length > 0 && app.progress.getState().problem !== '') restored.problem = FULL
+  // The passed work of a sitting is its record, which no editor opens.
+  const edited = lessons.filter(({ lessonId }) => !app.cards.some(({ id, isSitting }) => isSitting && id === lessonId))
+  await each([...drafts, ...passedOnly(edited, drafts)], async (draft) => {
+    const outcome = await restoreDraft(draft, ports)
+    if (outcome !== 'same') (outcome === 'kept' ? restored.kept : restored.files).push(draft.lessonId)
   })
+  await each(file.projects, async (one) => restoreProject(one, await app.projects(), await ports.links(), restored))
+  await each(file.sittings, async (sitting) => {
+    const outcome = await restoreSitting(sitting, ports)
+    if (outcome !== null) restored.sittings.push({ name: nameOf(sitting.record), outcome })
+  })
+  await each(file.incidents, (incident) => {
+    const has = () =>
+      readIncidents(ports.sittings).some((own) => own.day === incident.day && own.passed >= incident.passed)
+    if (has()) return
+    recordIncident(ports.sittings, incident)
+    if (!has()) throw new Error(FULL)
+    restored.incidents++
+  })
+  await each(file.answers, ({ lessonId, answers }) => {
+    const own = ports.answers?.read(lessonId) ?? []
+    if (answers.every((answer) => own.includes(answer))) return
+    // A union could give one question two answers.
+    if (!own.every((answer) => answers.includes(answer))) return void restored.keptAnswers.push(lessonId)
+    if (ports.answers?.write(lessonId, answers) === false) throw new Error(FULL)
+    restored.answers.push(lessonId)
+  })
+  await each(file.variants, async ({ lessonId, variant }) => {
+    const variants = (await ports.backups?.())?.variants
+    if (variants?.read(lessonId) === undefined) variants?.write(lessonId, variant)
+  })
+  return restored
 }
-
-const hasSameEdits = (a: Draft['edits'], b: Draft['edits']): boolean =>
-  Object.keys({ ...a, ...b }).every((path) => isSame(a[path], b[path]))

@@ -1,5 +1,6 @@
 import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
 import { messageOf } from '../../lib/error-message.ts'
+import { SiteUpdated, UPDATED } from '../../lib/site-update.ts'
 
 /** A failure of the sandbox itself, not of the learner's code, with the way out. */
 export interface Failure {
@@ -21,6 +22,8 @@ export const NOTHING_RUNS: Failure = {
  * cause.
  */
 export function outOfReach(error: unknown): Failure | null {
+  if (error instanceof SiteUpdated)
+    return { title: UPDATED, detail: 'Your code is not the cause.', help: 'Reload the page to continue.' }
   if (!(error instanceof RuntimeUnavailable)) return null
   const { reason, message: detail, help } = error
   return reason === 'unsupported'

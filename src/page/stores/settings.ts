@@ -5,7 +5,7 @@ import { LAYOUTS, type Layout } from '../../contract/workbench.ts'
 import type { Pace } from './contract.ts'
 import type { SettingsStorage } from './ports.ts'
 
-const settingsSchema = z.object({
+export const settingsSchema = z.object({
   theme: z.enum(['system', 'light', 'dark']),
   /** The pace that a run starts with. */
   pace: paceSchema,
@@ -72,7 +72,7 @@ export interface SettingsState extends Settings {
 
 export type SettingsStore = StoreApi<SettingsState>
 
-const DEFAULTS: Settings = {
+export const DEFAULT_SETTINGS: Settings = {
   theme: 'system',
   pace: { mode: 'paced', speed: 1 },
   layout: {},
@@ -100,7 +100,7 @@ const KEPT_TABS = 20
 export function createSettings(storage: SettingsStorage): SettingsStore {
   const stored = z.partial(settingsSchema).safeParse(storage.read())
   const store = createStore<SettingsState>()((set, get) => ({
-    ...DEFAULTS,
+    ...DEFAULT_SETTINGS,
     ...(stored.success ? stored.data : {}),
     setTheme: (theme) => set({ theme }),
     setPace: (pace) => set({ pace }),
@@ -128,7 +128,7 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
       set({ hosts: [...get().hosts.filter((other) => other !== address), address].slice(-KEPT_HOSTS) }),
   }))
   store.subscribe((state) =>
-    storage.write(Object.fromEntries(Object.entries(state).filter(([key]) => key in DEFAULTS))),
+    storage.write(Object.fromEntries(Object.entries(state).filter(([key]) => key in DEFAULT_SETTINGS))),
   )
   return store
 }

@@ -11,6 +11,8 @@ import type {
   Verdict,
 } from './contract.ts'
 import type { Certificates } from './certificate/open.ts'
+import type { ReminderStore } from './backup/reminder.ts'
+import type { Restored } from './backup/types.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import { autosaveWorkspace, loadDraft } from './persist/autosave.ts'
 import type { Draft } from './persist/types.ts'
@@ -19,7 +21,6 @@ import type { ProjectFiles } from './files.ts'
 import type { PlatformStore } from './learning-platform.ts'
 import type { Projects } from './playground/types.ts'
 import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from './ports.ts'
-import type { Brought } from './progress-transfer.ts'
 import { createProgress, type ProgressStore } from './progress.ts'
 import { workOf } from './completed-work.ts'
 import { createSettings, type SettingsStore } from './settings.ts'
@@ -48,9 +49,11 @@ export interface AppStores {
   settings: SettingsStore
   progress: ProgressStore
   answers: AnswerStorage | null
-  /** Writes the learner's results and files to a file for another browser, and reads such a file. */
-  saveProgress(): Promise<string>
-  loadProgress(text: string): Promise<Brought>
+  /** Write and restore a backup of all the learner's work. `warn` is told why a part of it could not be read. */
+  saveProgress(warn?: (problem: string) => void): Promise<string>
+  loadProgress(text: string): Promise<Restored>
+  /** How safe the work is in this browser, and how much of it has no backup. Loaded when first used. */
+  reminder(): Promise<ReminderStore | null>
   /** `link`: loads the variant of the lesson on which the link was made, instead of the learner's own. */
   loadLesson(id: string, link?: RunLink): Promise<Lesson>
   /** Load the texts around the lessons (glossary, openings of parts) and the text of all lessons, when first used. */
@@ -122,6 +125,9 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     return (await import('./playground/projects.ts')).createProjects(await ports.projects(), ports)
   }
 
+  const backedUp = { cards: course.cards, progress, settings, projects }
+  let reminder: Promise<ReminderStore> | undefined
+
   const { host, joinHost } = ports
   const hosted =
     host === undefined || joinHost === undefined
@@ -139,13 +145,17 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     settings,
     progress,
     answers: ports.answers ?? null,
-    async saveProgress() {
+    async saveProgress(warn = () => {}) {
       await closing
-      return (await transfer()).saveProgress(course.cards, progress, ports)
+      return (await transfer()).saveProgress(backedUp, ports, warn)
     },
     async loadProgress(text) {
       await closing
-      return (await transfer()).loadProgress(text, progress, ports)
+      return (await transfer()).loadProgress(text, backedUp, ports)
+    },
+    async reminder() {
+      const [browser, { createReminder }] = await Promise.all([ports.backups?.(), import('./backup/reminder.ts')])
+      return browser === undefined ? null : (reminder ??= createReminder(browser, ports.now))
     },
     loadLesson: course.loadLesson,
     loadGlossary: course.loadGlossary ?? (async () => ({ terms: [], openings: [], objectives: {} })),

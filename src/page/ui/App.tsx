@@ -7,6 +7,7 @@ import { Broken } from './pages/Broken.tsx'
 import { CourseIndex } from './pages/CourseIndex.tsx'
 import { LessonLoader } from './pages/LessonLoader.tsx'
 import { NotFound } from './pages/NotFound.tsx'
+import { TopBars } from './TopBars.tsx'
 import { useTheme } from './theme.ts'
 
 /** Neither the first page nor a lesson needs these. */
@@ -28,7 +29,6 @@ const PlaygroundHome = lazy(() => import('./playground/PlaygroundHome.tsx'))
 const GitHubLink = lazy(() => import('./playground/import/GitHubLink.tsx'))
 const ProjectLoader = lazy(() => import('./playground/ProjectLoader.tsx'))
 const SittingLoader = lazy(async () => ({ default: (await import('./sitting/SittingLoader.tsx')).SittingLoader }))
-const PlatformBar = lazy(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
 
 /** Routes live behind the hash, so that any static host serves them, also from a folder. */
 export function App({ stores }: { stores: AppStores }) {
@@ -36,12 +36,10 @@ export function App({ stores }: { stores: AppStores }) {
     <AppStoresProvider stores={stores}>
       <Router hook={useHashLocation}>
         <Guard instead={(error) => <Broken error={error} />}>
-          {stores.platform !== null && (
-            <Suspense>
-              <PlatformBar platform={stores.platform} />
-            </Suspense>
-          )}
-          <Pages />
+          <TopBars />
+          <Guard instead={(error) => <Broken error={error} />}>
+            <Pages />
+          </Guard>
         </Guard>
       </Router>
     </AppStoresProvider>

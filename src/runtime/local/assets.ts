@@ -1,5 +1,6 @@
 import type { BootProgress } from '../../contract/runtime.ts'
 import { contentOf } from '../../lib/decompress.ts'
+import { isManifestOutdated, retryUnlessUpdated, tabManifest, verified } from '../../lib/site-download.ts'
 import { addressOf, leftOutMessage } from '../../lib/site-file.ts'
 import { MORE_FILE, RARE_ARCHIVES, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
 import { Download } from './download.ts'
@@ -28,7 +29,7 @@ const ARCHIVES = new Set(['site.zip', 'stdlib.zip'])
 /** Downloads the sandbox image from `base`. */
 export function downloadAssets(base: string, onProgress: (progress: BootProgress) => void): SandboxAssets {
   const worker = get(`${base}worker.js`).then((response) => response.text())
-  const manifest = get(`${base}manifest.json`).then((response) => response.json() as Promise<ImageManifest>)
+  const manifest = tabManifest<ImageManifest>(base, get)
   const first = manifest.then(async (known) => {
     const kept = await loadKeptSnapshot(known)
     const own = kept ? [{ name: 'snapshot', blob: Promise.resolve(kept) }] : []
@@ -98,6 +99,10 @@ function downloadPacked(base: string, packed: PackedFiles, onProgress: (progress
   )
 }
 
+/**
+ * Downloads files that every start needs. Hashing their 150 MB would delay it, so the runtime confirms instead that the
+ * site has not changed while they arrived.
+ */
 function fetchAll(base: string, files: ImageFile[], onProgress: (progress: BootProgress) => void): Part[] {
   const total = files.reduce((sum, file) => sum + (file.xz ?? file.gz ?? file.size), 0)
   let loaded = 0
@@ -106,16 +111,19 @@ function fetchAll(base: string, files: ImageFile[], onProgress: (progress: BootP
     onProgress({ phase: 'download', loaded: Math.min(loaded, total), total })
   }
   return files.map((file) => {
-    const blob = download(base, file, report)
+    const blob = retryUnlessUpdated(
+      (init) => fetchContent(base, file, report, init),
+      () => isManifestOutdated(base),
+    )
     blob.catch(() => {})
     return { name: file.name ?? file.path, blob }
   })
 }
 
-export async function get(url: string): Promise<Response> {
+export async function get(url: string, init?: RequestInit): Promise<Response> {
   let response: Response
   try {
-    response = await fetch(url)
+    response = await fetch(url, init)
   } catch (error) {
     throw new Error(
       `The sandbox could not be downloaded (${url}): ${String(error)}. Check the connection and try again.`,
@@ -125,14 +133,27 @@ export async function get(url: string): Promise<Response> {
   return response
 }
 
-/** Downloads one file of the image, and decompresses it if the build has compressed it. */
-export async function download(
+/** [K20] Downloads one file of the image, and verifies its hash. */
+export async function download(base: string, file: ImageFile): Promise<Blob> {
+  if (file.leftOut !== undefined) throw new Error(leftOutMessage(file.leftOut))
+  return retryUnlessUpdated(
+    async (init) => {
+      const content = await fetchContent(base, file, () => {}, init)
+      // The manifest has the hash of the restored pages, not that of their differences.
+      return file.asDifferences ? content : verified(file, content)
+    },
+    () => isManifestOutdated(base),
+  )
+}
+
+/** Fetches a file, and decompresses it if the build has compressed it. */
+async function fetchContent(
   base: string,
   file: ImageFile,
-  report: (bytes: number) => void = () => {},
+  report: (bytes: number) => void,
+  init: RequestInit | undefined,
 ): Promise<Blob> {
-  if (file.leftOut !== undefined) throw new Error(leftOutMessage(file.leftOut))
-  const response = await get(base + addressOf(file))
+  const response = await get(base + addressOf(file), init)
   if (file.gz === undefined && file.xz === undefined) {
     // The data goes directly from the network to the blob, without passing through this thread.
     const blob = await response.blob()

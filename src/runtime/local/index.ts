@@ -1,6 +1,8 @@
 import { digestOf } from '../../contract/link-encoding.ts'
 import type { EngineMessage, SandboxRuntime } from '../../contract/runtime.ts'
 import { messageOf } from '../../lib/error-message.ts'
+import { isManifestOutdated } from '../../lib/site-download.ts'
+import { reportUpdate, SiteUpdated, UPDATED } from '../../lib/site-update.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
 import { lackingIn } from './browser-support.ts'
@@ -10,26 +12,43 @@ import type { Download } from './download.ts'
 import { openFrame } from './frame.ts'
 import { judgeCount } from './judge-count.ts'
 import { keepSnapshot } from './snapshot-cache.ts'
+import { untilUpdated } from './until-updated.ts'
 
 /**
  * The embedded sandbox of the page. It works offline once its files are cached, and needs no account and no special
- * headers. Throws a RuntimeUnavailable if the browser lacks a feature.
+ * headers. Throws a RuntimeUnavailable if the browser lacks a feature. `isPageOutdated` tells whether the site now has
+ * another version of the page, whose sandbox this page must not use.
  */
-export function createLocalRuntime(base: string): SandboxRuntime {
+export function createLocalRuntime(base: string, isPageOutdated = async () => false): SandboxRuntime {
   const lacking = lackingIn(globalThis)
   if (lacking !== null) throw lacking
   let downloading: SandboxAssets | null = null
+  /** [K20] Ends all engines for good, once the site no longer has this tab's version. */
+  const updated = new AbortController()
+
+  const confirmVersion = async (...outdated: Promise<boolean>[]): Promise<void> => {
+    if ((await Promise.all(outdated)).includes(true)) updated.abort(reportUpdate())
+  }
 
   const open: OpenChannel = (handlers, onProgress, awaited) =>
     new Promise((resolve, reject) => {
+      updated.signal.throwIfAborted()
+      const isFirst = downloading === null
       const assets = (downloading ??= downloadAssets(base, onProgress))
       let ready = false
       let removeFrame = (): void => {}
       const fail = (message: string): void => {
         if (ready) handlers.failed(message)
-        else reject(new Error(message))
+        // An engine does not start with the files of two versions.
+        else void confirmVersion(isManifestOutdated(base)).then(() => reject(new Error(message)))
       }
+      updated.signal.addEventListener('abort', () => {
+        removeFrame()
+        if (ready) handlers.failed(UPDATED)
+        else reject(updated.signal.reason as Error)
+      })
       const failDownload = (error: unknown): void => {
+        if (error instanceof SiteUpdated) return updated.abort(error)
         if (downloading === assets) downloading = null
         removeFrame()
         fail(messageOf(error))
@@ -40,12 +59,14 @@ export function createLocalRuntime(base: string): SandboxRuntime {
         const manifest = await assets.manifest
         const { port, remove } = await openFrame(await assets.worker, fail)
         removeFrame = remove
+        if (updated.signal.aborted) return remove()
         let restSent = false
         const sendRest = (): void => {
           if (!restSent)
             void assets
               .rest()
               .then((parts) => sendParts(port, parts))
+              .then(() => (isFirst ? confirmVersion(isManifestOutdated(base)) : undefined))
               .catch(failDownload)
           restSent = true
         }
@@ -67,7 +88,10 @@ export function createLocalRuntime(base: string): SandboxRuntime {
             assets
               .rare(archive)
               .then((part) => sendParts(port, [part]))
-              .catch((error: unknown) => port.postMessage({ type: 'lost', name: archive, reason: messageOf(error) }))
+              .catch((error: unknown) => {
+                if (error instanceof SiteUpdated) updated.abort(error)
+                else port.postMessage({ type: 'lost', name: archive, reason: messageOf(error) })
+              })
           } else handlers.message(message)
         }
         void awaited.then(() => {
@@ -77,12 +101,14 @@ export function createLocalRuntime(base: string): SandboxRuntime {
         const { parts, packed } = await assets.first
         await sendParts(port, parts)
         if (packed) await sendPacked(port, packed)
+        // The engine starts meanwhile.
+        if (isFirst) await confirmVersion(isManifestOutdated(base), isPageOutdated())
       }
       begin().catch(failDownload)
     })
 
   let build: Promise<string> | undefined
-  return createRemoteRuntime(open, {
+  const runtime = createRemoteRuntime(open, {
     // It is asked only once an engine is open.
     saving: { build: () => (build ??= buildOf(downloading!)), compress: compressor() },
     spare: true,
@@ -93,6 +119,7 @@ export function createLocalRuntime(base: string): SandboxRuntime {
       void downloading?.manifest.then((manifest) => keepSnapshot(manifest, bytes))
     },
   })
+  return untilUpdated(runtime, updated.signal)
 }
 
 /** The manifest has the hashes of all files besides the worker's script. */

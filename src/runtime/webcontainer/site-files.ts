@@ -1,3 +1,4 @@
+import { tabManifest } from '../../lib/site-download.ts'
 import type { SiteFile } from '../../lib/site-file.ts'
 import type { ImageManifest } from '../../process/image.ts'
 import { download, get } from '../local/assets.ts'
@@ -16,7 +17,7 @@ export const PAGE_PROJECT = {
 export async function hostFilesFrom(base: URL): Promise<HostFiles> {
   const [host, sandbox] = [new URL('host/', base).href, new URL('sandbox/', base).href]
   const programs = (await (await get(`${host}files.json`)).json()) as SiteFile[]
-  const manifest = (await (await get(`${sandbox}manifest.json`)).json()) as ImageManifest
+  const manifest = await tabManifest<ImageManifest>(sandbox, get)
   const optional = manifest.optional.filter(({ leftOut }) => leftOut === undefined)
   const [texts, image, more] = await Promise.all([
     Promise.all(programs.map(async (file) => [file.path, await (await download(host, file)).text()] as const)),

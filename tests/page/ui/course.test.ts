@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
-import { broughtText } from '../../../src/page/ui/course/imported-progress.ts'
 import { nextLesson, onwardFrom, standingIn, standingText, wayOn } from '../../../src/page/ui/course/next-lesson.ts'
 import { groupByPart, placeOf } from '../../../src/page/ui/course/lesson-position.ts'
 import { questionsOf, termsOfPart } from '../../../src/page/ui/course/review.ts'
@@ -101,19 +100,6 @@ describe('[U23] a review', () => {
 it('a part says what it holds, and once there is a point how far the learner is', () => {
   expect(standingText(standingIn(cards, {}))).toBe('3 lessons, 30 points')
   expect(standingText(standingIn(cards, done('a')))).toBe('1 of 3 lessons, 1 of 30 points')
-})
-
-it('[K4] what a progress file has brought is named, and so is what has stayed', () => {
-  const brought = { results: 0, files: [], kept: [], problem: '' }
-  const title = `“${sampleLesson.title}”`
-  expect(broughtText({ ...brought, results: 2, files: ['a', 'b'] }, cards)).toMatch(
-    new RegExp(`^Loaded the results of 2 lessons\\. .* Your files came along for ${title}, ${title}\\.$`),
-  )
-  expect(broughtText({ ...brought, kept: ['gone'] }, cards)).toMatch(
-    /^You had already changed files in this browser for “gone”, so these have stayed\. To use/,
-  )
-  expect(broughtText({ ...brought, problem: 'Full.' }, cards)).toBe('Some files did not come along. Full.')
-  expect(broughtText(brought, cards)).toBe('This file holds nothing that this browser does not have.')
 })
 
 it('[K1] the recorded run tells what its chapters say: requests fail only while the link is cut and the service not yet fixed', () => {

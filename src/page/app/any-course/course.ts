@@ -1,6 +1,6 @@
 import type { Audience, LessonCard } from '../../../contract/lesson.ts'
 import type { SiteVersions } from '../../../contract/sitting.ts'
-import type { SitePackage } from '../../../lab/packages/site.ts'
+import type { ServedPackage } from '../../../lab/packages/site.ts'
 
 /**
  * The course of a page that was built without one. `faultline build` writes it into the element #course of index.html.
@@ -20,7 +20,7 @@ export interface CourseInPage {
   worlds: Record<string, string>
   glossary: string | null
   search: string | null
-  packages: SitePackage[]
+  packages: ServedPackage[]
 }
 
 export const NO_COURSE: CourseInPage = {

@@ -69,7 +69,7 @@ export function openPlatform(open: () => Session, course: string, { hasStorage =
   } catch (error) {
     const problem = problemOf(error, 'connection', () => {})
     // Without a learner, the work is stored under no name, and a later visit does not find it.
-    const reason = `${problem.reason} To take along what you do here, save your progress to a file.`
+    const reason = `${problem.reason} To keep what you do here, download a backup.`
     store.setState({ problem: { ...problem, reason, retry: null } })
     return { learner: '', store, follow: async () => {} }
   }

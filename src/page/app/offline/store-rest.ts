@@ -1,5 +1,6 @@
 import packages from 'virtual:packages'
 import { isPack } from '../../../contract/packs.ts'
+import { tabManifest } from '../../../lib/site-download.ts'
 import type { ImageManifest } from '../../../process/image.ts'
 import { addressesIn } from './addresses.ts'
 
@@ -22,6 +23,6 @@ export async function storeRest(): Promise<void> {
 }
 
 async function listedIn(folder: string): Promise<string[]> {
-  const response = await fetch(new URL(`${folder}manifest.json`, document.baseURI))
-  return addressesIn((await response.json()) as ImageManifest).map((address) => folder + address)
+  const manifest = await tabManifest<ImageManifest>(new URL(folder, document.baseURI).href)
+  return addressesIn(manifest).map((address) => folder + address)
 }

@@ -39,7 +39,11 @@ worker.addEventListener('message', (event) => event.waitUntil(keep((event.data a
 worker.addEventListener('fetch', (event) => {
   const { request } = event
   if (request.method !== 'GET' || !request.url.startsWith(worker.registration.scope)) return
-  event.respondWith(isNamed(new URL(request.url)) ? fromCache(request, event) : fromNetwork(request, event))
+  // The page asks which version the site has now (src/lib/site-update.ts). The response must not affect the cache.
+  if (request.cache === 'no-store' && request.mode !== 'navigate') return
+  // With `reload`, the page says that the cached bytes were wrong.
+  const isCached = isNamed(new URL(request.url)) && request.cache !== 'reload'
+  event.respondWith(isCached ? fromCache(request, event) : fromNetwork(request, event))
 })
 
 /** Stores all files of this version or none, because the host may be in the middle of an update. */
@@ -62,7 +66,15 @@ async function storePage(): Promise<void> {
 
 const addressOf = (file: string): URL => new URL(file, worker.registration.scope)
 
+/**
+ * [K20] Whether more than one tab is open. One of them may run an earlier version, whose files only the cache still
+ * has, so nothing is deleted until a later visit.
+ */
+const hasSeveralTabs = async (): Promise<boolean> =>
+  (await worker.clients.matchAll({ type: 'window', includeUncontrolled: true })).length > 1
+
 async function dropOldPages(): Promise<void> {
+  if (await hasSeveralTabs()) return
   // Caches in the order of their creation. A page that was stored again may be an old one.
   const others = (await caches.keys()).filter((name) => name.startsWith(PAGES) && name !== OWN)
   await Promise.all(others.slice(0, others.length - KEPT_PAGES + 1).map((name) => caches.delete(name)))
@@ -107,7 +119,7 @@ async function store(url: string, response: Response): Promise<void> {
  */
 async function dropOldParts(cache: Cache, address: string, response: Response): Promise<void> {
   const manifest = (await response.json().catch(() => null)) as ImageManifest | null
-  if (manifest === null) return
+  if (manifest === null || (await hasSeveralTabs())) return
   const folder = new URL('.', address).href
   const current = new Set(addressesIn(manifest).map((name) => folder + name))
   for (const { url } of await cache.keys())

@@ -1,3 +1,4 @@
+import { tabManifest } from '../../../lib/site-download.ts'
 import type { ImageManifest } from '../../../process/image.ts'
 import { get } from '../../../runtime/local/assets.ts'
 import { obstacle, pageEnvironment } from '../../../runtime/webcontainer/environment.ts'
@@ -9,8 +10,7 @@ const DEPLOY = 'docs/teaching/DEPLOY.md'
 /** A file that may be cached for longer than this many seconds hides an update of the site. */
 const LONGEST_CACHING = 3600
 
-export const siteManifest = async (base: URL): Promise<ImageManifest> =>
-  (await get(new URL('sandbox/manifest.json', base).href)).json() as Promise<ImageManifest>
+export const siteManifest = (base: URL): Promise<ImageManifest> => tabManifest(new URL('sandbox/', base).href, get)
 
 const head = (name: string, base: URL): Promise<Response> =>
   fetch(new URL(name, base), { method: 'HEAD', cache: 'no-store' })

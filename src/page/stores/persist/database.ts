@@ -61,6 +61,7 @@ export function openDatabase(owner = '', place = ''): Database {
         return 'saved'
       },
       remove: async (lessonId) => (await open()).delete('drafts', lessonId),
+      ids: async () => (await open()).getAllKeys('drafts'),
     },
     progress: {
       load: async () => (await open()).getAll('progress'),

@@ -2,7 +2,7 @@ import * as z from 'zod/mini'
 import { fileEditsSchema, fileOrNoneSchema } from '../../../contract/files.ts'
 import type { AnswerStorage, SettingsStorage, SittingStorage } from '../ports.ts'
 import { attempt, readJson, SETTINGS_KEY } from './storage.ts'
-import type { Draft, FolderJournal, Journal, Journalled, Step, Unwritten } from './types.ts'
+import type { Draft, FolderJournal, Journal, Journalled, Step, Unwritten, VariantStorage } from './types.ts'
 
 const tabs = { open: z.array(z.string()), active: z.string() }
 const draftSchema: z.ZodMiniType<Draft> = z.object({
@@ -52,9 +52,24 @@ const answersSchema = z.array(z.string())
 
 export function answersOf(owner = ''): AnswerStorage {
   const keyOf = (lessonId: string): string => `faultline:answers:${owner === '' ? '' : `${owner}:`}${lessonId}`
+  /** Answers that the browser has refused to store. They last as long as the tab, and a backup includes them. */
+  const refused = new Map<string, string[]>()
   return {
-    read: (lessonId) => answersSchema.safeParse(readJson(keyOf(lessonId))).data ?? [],
-    write: (lessonId, answers) => void attempt((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(answers))),
+    read: (lessonId) => refused.get(lessonId) ?? answersSchema.safeParse(readJson(keyOf(lessonId))).data ?? [],
+    write(lessonId, answers) {
+      const isStored = attempt((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(answers)) ?? true) ?? false
+      if (isStored) refused.delete(lessonId)
+      else refused.set(lessonId, [...answers])
+      return isStored
+    },
+  }
+}
+
+export function chosenVariantsOf(owner = ''): VariantStorage {
+  const keyOf = (lessonId: string): string => `faultline:variant:${owner === '' ? '' : `${owner}:`}${lessonId}`
+  return {
+    read: (lessonId) => readJson(keyOf(lessonId)),
+    write: (lessonId, variant) => void attempt((storage) => storage.setItem(keyOf(lessonId), String(variant))),
   }
 }
 

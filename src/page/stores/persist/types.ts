@@ -32,6 +32,8 @@ export interface DraftStorage {
    */
   save(draft: Draft, follows: number): Promise<'saved' | 'conflict'>
   remove(lessonId: string): Promise<void>
+  /** The lessons that have a draft. The course may no longer have them all. */
+  ids?(): Promise<string[]>
 }
 
 /** The difference between one draft and the next. */
@@ -103,4 +105,10 @@ export interface CheckpointStorage {
   commit(sitting: string, head: unknown, names: string[]): Promise<void>
   read(sitting: string): Promise<{ head: unknown; parts: Map<string, Blob> } | null>
   remove(sitting: string): Promise<void>
+}
+
+/** The variant of each lesson that was drawn for the learner. */
+export interface VariantStorage {
+  read(lessonId: string): unknown
+  write(lessonId: string, variant: number): void
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini'
 import type { SittingStorage } from '../ports.ts'
 
-const incidentSchema = z.object({ day: z.iso.date(), passed: z.boolean() })
+export const incidentSchema = z.object({ day: z.iso.date(), passed: z.boolean() })
 /** An incident of the day that the learner has handed in. `day` is its date in UTC. */
 export type Incident = z.infer<typeof incidentSchema>
 

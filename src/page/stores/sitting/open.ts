@@ -16,7 +16,7 @@ import { createUi } from '../ui.ts'
 import { createWorkspace } from '../workspace.ts'
 import { conclude } from './conclude.ts'
 import { recordIncident } from './incident-history.ts'
-import { KeptSitting, type Finished, type Kept } from './saved-sitting.ts'
+import { draftOf, KeptSitting, type Finished, type Kept } from './saved-sitting.ts'
 import { Session } from './session.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
 
@@ -119,8 +119,6 @@ function versionsOf({ id }: Lesson, { versions }: StorePorts): SittingRecord['ve
   const edition = versions?.editions[id]
   return versions && edition ? { faultline: versions.faultline, course: versions.course, edition } : undefined
 }
-
-const draftOf = ({ record, clock }: Kept): string => `${record.lesson}@${clock.draft}`
 
 async function openSitting(
   lesson: Lesson,

@@ -2,7 +2,7 @@ import * as z from 'zod/mini'
 import { sittingRecordSchema, type SittingRecord } from '../../../contract/sitting.ts'
 import type { SittingStorage } from '../ports.ts'
 
-const clockSchema = z.object({
+export const clockSchema = z.object({
   /** Virtual ns that the sitting has reached. */
   now: z.number(),
   /** When a page last looked after it, in ms since 1970. */
@@ -20,6 +20,9 @@ export interface Kept {
   record: SittingRecord
   clock: Clock
 }
+
+/** The id under which the files in a sitting's editor are stored. */
+export const draftOf = ({ record, clock }: Kept): string => `${record.lesson}@${clock.draft}`
 
 /** [Z12] A sitting that was handed in. `save` returns the text of its file, and notes that the candidate has it. */
 export interface Finished {

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import { LONGEST_REPORT_LINE, type SittingRecord } from '../../../contract/sitting.ts'
+import { UPDATED } from '../../../lib/site-update.ts'
 import { MS, SECOND } from '../../../lib/time.ts'
 import { Observations } from '../../../course/sitting/observations.ts'
 import type { Plan } from '../../../course/sitting/plan.ts'
@@ -360,6 +361,8 @@ export class Session {
    */
   #recover(): void {
     const goal = Math.max(this.#now, this.#clock.now)
+    // [K20] Only a reload helps, and the candidate's code is not to blame.
+    if (this.run.store.getState().summary?.detail === UPDATED) return this.store.setState({ phase: 'stuck', goal })
     this.#ends = { count: goal - this.#ends.at > 60 * SECOND ? 1 : this.#ends.count + 1, at: goal }
     if (this.#ends.count > 1) {
       const { commands } = this.#state.record

@@ -3,6 +3,7 @@ import { useStore } from 'zustand/react'
 import { editsOf } from '../../../contract/files.ts'
 import { labFileIn } from '../../../contract/lab.ts'
 import { messageOf } from '../../../lib/error-message.ts'
+import { UPDATED } from '../../../lib/site-update.ts'
 import {
   HOSTED,
   useAppStores,
@@ -274,7 +275,8 @@ function ServiceFailures() {
 function RunFailed() {
   const failure = useRun((run) => run.failure)
   const command = useCommand()
-  if (failure === null) return null
+  // An update of the site has its own bar at the top of the page.
+  if (failure === null || failure.title === UPDATED) return null
   return (
     <Notice
       meaning="failed"
@@ -343,7 +345,7 @@ function RunEnded() {
   const summary = useRun((run) => (run.status === 'ended' ? run.summary : null))
   const hasBegun = useRun((run) => run.events.length > 0)
   const command = useCommand()
-  if (summary === null || summary.reason === 'stopped') return null
+  if (summary === null || summary.reason === 'stopped' || summary.detail === UPDATED) return null
   const why = summary.detail || summary.reason
   return (
     <Notice

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
 import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
 import { clickAgain } from '../early/early-clicks.ts'
+import { closableToast } from '../design/Toast.tsx'
 import { armedIdOf, useArmedFaults } from './active-faults.ts'
 import { rememberAnswers } from './answers.ts'
 import { copyCode } from './copy-code.ts'
@@ -14,6 +15,16 @@ const StepTicks = lazy(() => import('./StepTicks.tsx'))
 const ShowCodeButtons = lazy(() => import('./ShowCodeButtons.tsx'))
 const Predictions = lazy(() => import('./Predictions.tsx'))
 
+let closeWarning = (): void => {}
+
+function warnOfLostAnswers(): void {
+  closeWarning()
+  closeWarning = closableToast('Your answer was not saved: this browser’s storage is full or blocked.', 'degraded', {
+    title: 'Back up your work',
+    run: () => location.assign('#/progress'),
+  })
+}
+
 /** The lesson's text, whose links act on the lab. */
 export function Prose() {
   const app = useAppStores()
@@ -25,7 +36,9 @@ export function Prose() {
   // An opened answer makes the text longer, so this runs before the pane restores the reading position.
   useLayoutEffect(() => {
     if (answers === null) return
-    return rememberAnswers(text.current!, answers.read(lesson.id), (now) => answers.write(lesson.id, now))
+    return rememberAnswers(text.current!, answers.read(lesson.id), (now) => {
+      if (!answers.write(lesson.id, now)) warnOfLostAnswers()
+    })
   }, [answers, lesson])
   useEffect(() => {
     if (text.current !== null) clickAgain(text.current)

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { pageTimers, useLesson, useLessonStores } from '../../stores/index.ts'
 import { watchAttention } from '../attention.ts'
+import { useNoteWork } from '../backup/use-note-work.ts'
 import { LessonCommands } from '../commands/LessonCommands.tsx'
 import { useHeadingOfAddress } from '../course/use-heading-of-address.ts'
 import { Toasts } from '../design/index.ts'
@@ -23,6 +24,7 @@ export default function LessonPage() {
   useAttention()
   useAnnouncements()
   useKeepOnLeave()
+  useNoteWork()
   return (
     <LessonCommands>
       <div className={styles.page}>

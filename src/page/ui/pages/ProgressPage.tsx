@@ -1,11 +1,9 @@
 import { ArrowRight } from 'lucide-react'
-import { useRef, useState } from 'react'
 import { Link } from 'wouter'
-import { messageOf } from '../../../lib/error-message.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
-import { broughtText } from '../course/imported-progress.ts'
 import { CertificateSection } from '../course/CertificateSection.tsx'
+import { BackupSection } from '../backup/BackupSection.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { LessonBar } from '../course/LessonBar.tsx'
 import { groupByPart, inOrder, placeOf, type CoursePart } from '../course/lesson-position.ts'
@@ -13,12 +11,10 @@ import cta from '../course/MainLink.module.css'
 import { finishedText, lengthText, nextLesson, standingIn } from '../course/next-lesson.ts'
 import { Incidents, Results } from '../course/Results.tsx'
 import { hasBegun } from '../course/result-text.ts'
-import { Button } from '../design/Button.tsx'
-import { saveAs } from '../design/save-as.ts'
 import { useTitle } from '../use-title.ts'
 import styles from './ProgressPage.module.css'
 
-/** [U42] Shows how far the learner is and what comes next, and lets them take their progress to another browser. */
+/** [U42] Shows how far the learner is and what comes next, and lets them back up their work. */
 export function ProgressPage() {
   useTitle('Your progress')
   const { cards } = useAppStores()
@@ -40,6 +36,7 @@ export function ProgressPage() {
             </ol>
             <div className={styles.side}>
               <CertificateSection />
+              <BackupSection />
               {cards.some(({ daily }) => daily) && <Incidents />}
               {sittings.length > 0 && (
                 <section aria-labelledby="sittings">
@@ -47,7 +44,6 @@ export function ProgressPage() {
                   <Results cards={sittings} />
                 </section>
               )}
-              <OtherBrowser />
             </div>
           </div>
         )}
@@ -129,49 +125,5 @@ function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
         </details>
       )}
     </li>
-  )
-}
-
-/** Results and files are stored in one browser. A file transfers them to another. */
-function OtherBrowser() {
-  const { cards, platform, saveProgress, loadProgress } = useAppStores()
-  const input = useRef<HTMLInputElement>(null)
-  const [said, say] = useState('')
-  const save = async () => saveAs('faultline-progress.json', await saveProgress(), 'application/json')
-  const load = async (file: File | undefined) => {
-    if (file === undefined) return
-    try {
-      say(broughtText(await loadProgress(await file.text()), cards))
-    } catch (error) {
-      say(messageOf(error))
-    }
-    input.current!.value = ''
-  }
-  return (
-    <section aria-labelledby="other">
-      <h2 id="other">Continue in another browser</h2>
-      <p>
-        {platform === null
-          ? 'Your results and the files that you have changed are stored in this browser only. '
-          : 'Your learning platform stores your results, and as many of your files as it has room for. A file holds them all. '}
-        Save your progress to a file, and load that file in the other browser. There, the better result of each lesson
-        stays, and so do files that you have already changed.
-      </p>
-      <p className={styles.actions}>
-        <Button onPress={() => void save()}>Save progress</Button>
-        <Button variant="quiet" onPress={() => input.current?.click()}>
-          Load progress…
-        </Button>
-        <input
-          ref={input}
-          type="file"
-          accept=".json,application/json"
-          hidden
-          aria-label="Progress file"
-          onChange={(event) => void load(event.target.files?.[0])}
-        />
-      </p>
-      <p role="status">{said}</p>
-    </section>
   )
 }

@@ -19,11 +19,11 @@ export function PlatformBar({ platform }: { platform: PlatformStore }) {
   const dismiss = (note: string) => platform.setState({ notes: notes.filter((other) => other !== note) })
   const toProgress = (
     <Link href="/progress" className={styles.link}>
-      Save or load progress
+      Back up or restore
     </Link>
   )
   return (
-    <section ref={reserveHeight} className={styles.bar} aria-label="Learning platform">
+    <section className={styles.bar} aria-label="Learning platform">
       <Row message={resultMessage(state, open, cards)}>
         {problem?.retry && (
           <Button size="sm" onPress={problem.retry}>
@@ -59,17 +59,4 @@ function Row({ message: { isWarning, title, text }, children }: { message: Messa
       {children}
     </div>
   )
-}
-
-/** Pages that fill the window subtract the bar's height from their own. */
-function reserveHeight(bar: HTMLElement): () => void {
-  const { style } = document.documentElement
-  const observer = new ResizeObserver(() =>
-    style.setProperty('--platform-bar', `${bar.getBoundingClientRect().height}px`),
-  )
-  observer.observe(bar)
-  return () => {
-    observer.disconnect()
-    style.removeProperty('--platform-bar')
-  }
 }

@@ -59,13 +59,13 @@ export function filesMessage(
   if (open !== null && tooLarge.includes(open)) {
     return warning(
       'The platform has no room for your files in this lesson.',
-      'They are only in this browser. Save your progress to keep a copy.',
+      'They are only in this browser. Download a backup to keep a copy.',
     )
   }
   if (open !== null && elsewhere.includes(open)) {
     return warning(
       'The platform has your result for this lesson, but not your files.',
-      'Save your progress in the browser where you wrote them, and load it here.',
+      'Download a backup in the browser where you wrote them, and restore it here.',
     )
   }
   if (tooLarge.length === 0) return null

@@ -1,3 +1,4 @@
+import { BackupLine } from '../backup/BackupLine.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Toasts } from '../design/index.ts'
 import { useTitle } from '../use-title.ts'
@@ -25,6 +26,7 @@ export default function PlaygroundHome() {
           <div className={styles.side}>
             <ProjectList />
             <ImportSection />
+            <BackupLine />
           </div>
         </div>
       </main>

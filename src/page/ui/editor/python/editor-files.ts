@@ -1,21 +1,26 @@
 import { contentOf } from '../../../../lib/decompress.ts'
+import { fetchOk, retryUnlessUpdated, verified } from '../../../../lib/site-download.ts'
 import { addressOf, type EditorManifest } from '../../../../lib/site-file.ts'
 
-/** Downloads the editor's large files whose names have this ending. `at`: the address of their folder. */
-export async function editorFiles(at: string, ending: '.zip' | '.wasm' | '.js'): Promise<Uint8Array<ArrayBuffer>[]> {
-  const { files } = (await (await get(`${at}manifest.json`)).json()) as EditorManifest
+/** The editor's large files, as this tab knows them. `at`: the address of their folder. */
+export interface EditorFolder extends EditorManifest {
+  at: string
+}
+
+/** Downloads the editor's large files whose names have this ending. */
+export function editorFiles(
+  { at, files }: EditorFolder,
+  ending: '.zip' | '.wasm' | '.js',
+): Promise<Uint8Array<ArrayBuffer>[]> {
   return Promise.all(
     files
       .filter(({ path }) => path.endsWith(ending))
       .map(async (file) => {
-        const content = await contentOf(file, (await get(at + addressOf(file))).body!)
+        const download = async (init?: RequestInit) =>
+          verified(file, await contentOf(file, (await fetchOk(at + addressOf(file), init)).body!))
+        // The page has looked for an update just before it started this worker.
+        const content = await retryUnlessUpdated(download, async () => false)
         return new Uint8Array(await content.arrayBuffer())
       }),
   )
-}
-
-async function get(address: string): Promise<Response> {
-  const response = await fetch(address)
-  if (!response.ok) throw new Error(`${address} answered ${response.status}`)
-  return response
 }

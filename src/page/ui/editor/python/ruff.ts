@@ -1,3 +1,4 @@
+import { messageOf } from '../../../../lib/error-message.ts'
 import type { LessonStores } from '../../../stores/index.ts'
 import { tell } from '../../design/index.ts'
 import type { EditorHandle } from '../editor.ts'
@@ -5,7 +6,8 @@ import { monaco } from '../monaco.ts'
 import { pythonIn } from './sync-files.ts'
 import type { RuffFault } from './ruff-rules.ts'
 import type { FromRuff, ToRuff } from './ruff.worker.ts'
-import { EDITOR_FILES } from './session.ts'
+import type { EditorFolder } from './editor-files.ts'
+import { editorFolder } from './editor-folder.ts'
 
 /** How long (ms) typing must pause before Ruff checks, because half-written code has errors of its own. */
 const PAUSE_MS = 500
@@ -18,10 +20,18 @@ export function startRuff(editor: EditorHandle, workspace: LessonStores['workspa
     waiting.delete(data.id)
   }
   let last = 0
+  let folder: Promise<EditorFolder> | undefined
   const ask = (text: string, wants: ToRuff['wants']) =>
     new Promise<FromRuff>((resolve) => {
-      waiting.set(++last, resolve)
-      worker.postMessage({ id: last, at: EDITOR_FILES(), text, wants } satisfies ToRuff)
+      const id = ++last
+      folder ??= editorFolder()
+      folder.then(
+        (known) => {
+          waiting.set(id, resolve)
+          worker.postMessage({ id, folder: known, text, wants } satisfies ToRuff)
+        },
+        (error: unknown) => resolve({ id, problem: messageOf(error) }),
+      )
     })
 
   const checked = new Map<string, string>()

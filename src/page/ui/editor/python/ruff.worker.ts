@@ -1,9 +1,9 @@
 import { messageOf } from '../../../../lib/error-message.ts'
-import { editorFiles } from './editor-files.ts'
+import { editorFiles, type EditorFolder } from './editor-files.ts'
 import { withRules, type Ruff, type RuffFault } from './ruff-rules.ts'
 
 /** Runs Ruff in a worker, for formatting and for problems that Pyright does not find. */
-export type ToRuff = { id: number; at: string; text: string; wants: 'faults' | 'format' }
+export type ToRuff = { id: number; folder: EditorFolder; text: string; wants: 'faults' | 'format' }
 export type FromRuff =
   | { id: number; faults: RuffFault[] }
   | { id: number; text: string }
@@ -11,19 +11,19 @@ export type FromRuff =
 
 let loading: Promise<ReturnType<typeof withRules>> | null = null
 
-async function load(at: string): Promise<ReturnType<typeof withRules>> {
+async function load(folder: EditorFolder): Promise<ReturnType<typeof withRules>> {
   const [ruff, [code]] = await Promise.all([
-    import(/* @vite-ignore */ `${at}ruff.js`) as Promise<Ruff>,
-    editorFiles(at, '.wasm'),
+    import(/* @vite-ignore */ `${folder.at}ruff.js`) as Promise<Ruff>,
+    editorFiles(folder, '.wasm'),
   ])
   await ruff.default({ module_or_path: code! })
   return withRules(ruff)
 }
 
-self.onmessage = async ({ data: { id, at, text, wants } }: MessageEvent<ToRuff>) => {
+self.onmessage = async ({ data: { id, folder, text, wants } }: MessageEvent<ToRuff>) => {
   const answer = (message: FromRuff) => self.postMessage(message)
   try {
-    const ruff = await (loading ??= load(at))
+    const ruff = await (loading ??= load(folder))
     answer(wants === 'faults' ? { id, faults: ruff.faultsIn(text) } : { id, text: ruff.formatted(text) })
   } catch (error) {
     answer({ id, problem: messageOf(error) })

@@ -1,11 +1,17 @@
-import { editorFiles } from './editor-files.ts'
+import { editorFiles, type EditorFolder } from './editor-files.ts'
 import { Libraries } from './libraries.ts'
 import { startPyright, type Changes, type Pyright, type PyrightModule } from './pyright.ts'
 
 /** Messages to the worker about files. Requests to Pyright go over the port. */
 export type ToServer =
-  /** `at`: the address of the folder with Pyright and the sources. `added`: archives of further packages. */
-  | { kind: 'start'; port: MessagePort; at: string; files: Record<string, string>; added: readonly Uint8Array[] }
+  /** `folder` has Pyright and the sources. `added`: archives of further packages. */
+  | {
+      kind: 'start'
+      port: MessagePort
+      folder: EditorFolder
+      files: Record<string, string>
+      added: readonly Uint8Array[]
+    }
   | { kind: 'write'; changes: Changes }
   | { kind: 'read'; path: string; reply: MessagePort }
 export type FromServer = { kind: 'started' } | { kind: 'failed'; reason: string }
@@ -24,14 +30,14 @@ self.onmessage = ({ data }: MessageEvent<ToServer>) => {
 
 const post = (message: FromServer) => self.postMessage(message)
 
-async function start({ port, at, files, added }: Extract<ToServer, { kind: 'start' }>): Promise<void> {
-  const [module, [sources, ...more]] = await Promise.all([loadPyright(at), editorFiles(at, '.zip')])
+async function start({ port, folder, files, added }: Extract<ToServer, { kind: 'start' }>): Promise<void> {
+  const [module, [sources, ...more]] = await Promise.all([loadPyright(folder), editorFiles(folder, '.zip')])
   pyright = startPyright(module, port, new Libraries(sources!, [...more, ...added]), files)
 }
 
 /** A package for a learning platform has the script compressed, and a site as it is. */
-async function loadPyright(at: string): Promise<PyrightModule> {
-  const [code] = await editorFiles(at, '.js')
-  const address = code ? URL.createObjectURL(new Blob([code], { type: 'text/javascript' })) : `${at}pyright.js`
+async function loadPyright(folder: EditorFolder): Promise<PyrightModule> {
+  const [code] = await editorFiles(folder, '.js')
+  const address = code ? URL.createObjectURL(new Blob([code], { type: 'text/javascript' })) : `${folder.at}pyright.js`
   return import(/* @vite-ignore */ address) as Promise<PyrightModule>
 }

@@ -1,15 +1,13 @@
 import type { Lab } from '../../../../contract/lab.ts'
 import type { LessonStores } from '../../../stores/index.ts'
 import { connect, type Connection } from './connection.ts'
+import { editorFolder } from './editor-folder.ts'
 import { followWorkspace, pythonIn } from './sync-files.ts'
 import { initialize } from './initialize.ts'
 import type { PublishedDiagnostics } from './protocol.ts'
 import type { LibraryText } from './pyright.ts'
 import type { FromServer, ToServer } from './server.worker.ts'
 import { configFor, importRoots, PROJECT } from './settings.ts'
-
-/** The folder made by the set-up step "Python for the editor". */
-export const EDITOR_FILES = () => new URL('editor/', document.baseURI).href
 
 export interface Session {
   connection: Connection
@@ -25,6 +23,8 @@ export async function openSession(
   published: (found: PublishedDiagnostics) => void,
   signal: AbortSignal,
 ): Promise<Session> {
+  const folder = await editorFolder()
+  signal.throwIfAborted()
   const worker = new Worker(new URL('./server.worker.ts', import.meta.url), { type: 'module', name: 'pyright' })
   signal.addEventListener('abort', () => worker.terminate())
   const post = (message: ToServer, ...ports: MessagePort[]) => worker.postMessage(message, ports)
@@ -38,7 +38,7 @@ export async function openSession(
     Object.entries(pythonIn(workspace)).map(([path, text]) => [`${PROJECT}/${path}`, text]),
   )
   files[`${PROJECT}/pyrightconfig.json`] = configFor(importRoots(lab))
-  post({ kind: 'start', port: port2, at: EDITOR_FILES(), files, added: Object.values(lab?.packages ?? {}) }, port2)
+  post({ kind: 'start', port: port2, folder, files, added: Object.values(lab?.packages ?? {}) }, port2)
   const connection = connect(port1, initialize.answer, (method, params) => {
     if (method === 'textDocument/publishDiagnostics') published(params as PublishedDiagnostics)
   })

@@ -1,0 +1,61 @@
+import { lazy, Suspense, useEffect, useSyncExternalStore } from 'react'
+import { useRoute } from 'wouter'
+import { reportUpdate, siteUpdate, UPDATED } from '../../lib/site-update.ts'
+import { useAppStores } from '../stores/index.ts'
+import { isInForeignFrame, isWebKit } from '../stores/persist/environment.ts'
+import { Button } from './design/Button.tsx'
+import { Guard } from './design/Guard.tsx'
+import { isPageOutdated } from './page-version.ts'
+import { TopBar } from './TopBar.tsx'
+
+const PlatformBar = lazy(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
+const BackupReminder = lazy(() => import('./backup/BackupReminder.tsx'))
+
+/** Messages above every page. Usually there are none. */
+export function TopBars() {
+  const { platform } = useAppStores()
+  const [isEmbedded] = useRoute('/embed/*')
+  return (
+    <div ref={reserveHeight}>
+      <Updated />
+      {platform !== null && (
+        <Suspense>
+          <PlatformBar platform={platform} />
+        </Suspense>
+      )}
+      {!isEmbedded && (isWebKit() || isInForeignFrame()) && (
+        <Guard instead={() => null}>
+          <Suspense>
+            <BackupReminder />
+          </Suspense>
+        </Guard>
+      )}
+    </div>
+  )
+}
+
+/** [K20] This is not loaded lazily, because the site may no longer have this version's scripts. */
+function Updated() {
+  useEffect(() => {
+    const explain = () => void isPageOutdated().then((isOutdated) => isOutdated && reportUpdate())
+    addEventListener('vite:preloadError', explain)
+    return () => removeEventListener('vite:preloadError', explain)
+  }, [])
+  if (!useSyncExternalStore(siteUpdate.subscribe, siteUpdate.isKnown)) return null
+  return (
+    <TopBar label="Update" title={`${UPDATED}: reload the page to continue.`} text="Your work is kept.">
+      <Button size="sm" variant="primary" onPress={() => location.reload()}>
+        Reload
+      </Button>
+    </TopBar>
+  )
+}
+
+/** Pages that fill the window subtract the bars' height from their own. */
+function reserveHeight(bars: HTMLDivElement): () => void {
+  const observer = new ResizeObserver(() =>
+    document.documentElement.style.setProperty('--top-bars', `${bars.getBoundingClientRect().height}px`),
+  )
+  observer.observe(bars)
+  return () => observer.disconnect()
+}
