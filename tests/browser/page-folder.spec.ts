@@ -4,7 +4,7 @@ import path from 'node:path'
 import { folder, start, type Started } from '../cli/faultline.ts'
 import { PAIR } from '../runtime/labs.ts'
 import { withPicker } from './folder-picker.ts'
-import { openPanel, code, editorReady, openFile, PHONE, servicesReady, SLOW, typeAtStart } from './page.ts'
+import { code, editorReady, openFile, PHONE, servicesReady, typeAtStart } from './page.ts'
 
 const CHECK = 'def test_orders_answers(lab):\n    assert lab.get("http://orders:8001/orders/1").status == 200\n'
 const MAIN = 'orders/main.py'

@@ -117,6 +117,14 @@ describe('a folder over HTTP', () => {
     expect((await write('gone.py', null, null)).json).toEqual({ written: true })
   })
 
+  it('[PG16] includes its lock, unless that is a symbolic link', async () => {
+    expect((await write('faultline.lock', '# pins\n', null)).json).toEqual({ written: true })
+    expect((await ask('/folder/files')).json.files['faultline.lock']).toBe('# pins\n')
+    rmSync(path.join(dir, 'faultline.lock'))
+    symlinkSync('compose.yaml', path.join(dir, 'faultline.lock'))
+    expect(Object.keys((await ask('/folder/files')).json.files)).not.toContain('faultline.lock')
+  })
+
   it('[O4] keeps a file’s mode, and leaves nothing behind', async () => {
     chmodSync(path.join(dir, 'orders/main.py'), 0o755)
     await write('orders/main.py', 'second\n', 'first\n')

@@ -2,6 +2,8 @@ import { openDB } from 'idb'
 import { beforeAll, it, vi } from 'vitest'
 import type { Results } from '../../src/cli/grade/results.ts'
 import { resultsCsv, resultsJson } from '../../src/cli/grade/tables.ts'
+import { textOfSetting } from '../../src/cli/packages/index-setting.ts'
+import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import type { Lesson, LessonCard } from '../../src/contract/lesson.ts'
 import { credentialOf } from '../../src/course/certify/credential.ts'
 import { keyOf, writeResumeData } from '../../src/page/app/lms/resume-data.ts'
@@ -33,6 +35,7 @@ beforeAll(() => {
     tables: ['src/page/stores/persist/database.ts', 'Tables'],
     grades: ['src/cli/grade/tables.ts', 'all'],
     attempt: ['src/cli/grade/best-attempt.ts', 'GradedAttempt'],
+    downloaded: ['src/lab/packages/site.ts', 'Downloaded'],
     lab: ['src/contract/lab.ts', 'Lab'],
   })
 })
@@ -51,6 +54,12 @@ it("the browser's database keeps its name, version, tables and rows", async () =
     linesOf(table, properties!['value']!),
   )
   await pin('database', [...section('Opening', [...new Set(calls)].sort()), ...section('Rows', rows)])
+})
+
+it('downloaded packages keep their rows, and a site the setting for its index', async () => {
+  const setting = textOfSetting({ url: 'URL', note: '' }).trim()
+  const rows = linesOf('packages', types['downloaded']!)
+  await pin('packages', [...section('Rows of faultline-packages', rows), ...section(INDEX_SETTING, [setting])])
 })
 
 it('local storage keeps its keys', async () => {

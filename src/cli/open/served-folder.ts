@@ -1,9 +1,9 @@
 import { existsSync, realpathSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
+import { lstat, readFile } from 'node:fs/promises'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import path from 'node:path'
 import * as z from 'zod/mini'
-import { contentOf, fileOrNoneSchema } from '../../contract/files.ts'
+import { contentOf, fileOrNoneSchema, type FileContent } from '../../contract/files.ts'
 import { LIMITS } from '../../contract/limits.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { messageOf } from '../../lib/error-message.ts'
@@ -46,7 +46,7 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string): Serv
     [`GET ${SERVED.files}`]: async (_request, response) => {
       if (!existsSync(root)) throw new Error(`The folder ${root} no longer exists: it was moved, renamed or deleted.`)
       const { files, left } = await readFolder(root)
-      const lock = await readFile(path.join(root, PACKAGE_LOCK)).then(contentOf, () => null)
+      const lock = await lockIn(root)
       sendJson(response, 200, { ...identity, files: lock === null ? files : { ...files, [PACKAGE_LOCK]: lock }, left })
     },
     [`PUT ${SERVED.file}`]: async (request, response) => {
@@ -82,6 +82,12 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string): Serv
       for (const response of listening) response.end()
     },
   }
+}
+
+/** The page installs the packages that the lock pins. A symbolic link is not followed, since it may lead anywhere. */
+async function lockIn(root: string): Promise<FileContent | null> {
+  const file = path.join(root, PACKAGE_LOCK)
+  return (await lstat(file).catch(() => null))?.isFile() ? contentOf(await readFile(file)) : null
 }
 
 function refusalOf(request: IncomingMessage, token: string): string | null {

@@ -41,7 +41,7 @@ export function requirePackages(draft: Draft, { service, folder }: Program, want
   const usual = ['requirements.txt', 'pyproject.toml'].map((name) => resolvePath(service.context || folder, name)!)
   const { file, line } = (fastapi ?? asked[0])?.place ?? { file: usual.find((path) => draft.has(path)), line: 1 }
   const text = file === undefined ? null : (textOf(draft.files, file) ?? null)
-  const changed = missing.reduce((sofar, one) => (sofar === null ? null : addTo(file!, line, sofar, one)), text)
+  const changed = missing.reduce((sofar, one) => (sofar === null ? null : addToList(file!, line, sofar, one)), text)
   if (file === undefined || changed === null) {
     const where = file === undefined ? `the image of \`${service.name}\`` : file
     return draft.note(`The lab has these packages already. For Docker, add them to ${where}:`, missing.join('\n'))
@@ -51,7 +51,7 @@ export function requirePackages(draft: Draft, { service, folder }: Program, want
   if (lock !== undefined) draft.note(`${file} has new packages. Update ${lock} before you run the project in Docker.`)
 }
 
-function addTo(file: string, line: number, text: string, requirement: string): string | null {
+export function addToList(file: string, line: number, text: string, requirement: string): string | null {
   if (/(\.toml|Pipfile)$/.test(file)) return addToToml(text, requirement)
   if (/\.(txt|in)$/.test(file)) return addToRequirements(text, requirement)
   return /dockerfile/i.test(file) ? addToDockerfile(text, line, requirement) : null

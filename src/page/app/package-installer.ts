@@ -1,6 +1,5 @@
 import { hasProgram } from '../../contract/lab.ts'
 import { INDEX_SETTING, type PackageInstaller, type PackageVersion } from '../../contract/packages.ts'
-import { addRequirements } from '../../lab/packages/add-requirement.ts'
 import { indexAddress } from '../../lab/packages/index-address.ts'
 import type { Network } from '../../lab/packages/install/index-client.ts'
 import { reportOn } from '../../lab/packages/report.ts'
@@ -64,6 +63,7 @@ export const packageInstaller: PackageInstaller = {
   },
 
   async add(files, name, requirements) {
+    const { addRequirements } = await import('../../lab/scaffold/add-package.ts')
     const builtIn = builtInOf(await siteFor('project'))
     const service = readLab(files).lab?.services.find((one) => one.name === name && hasProgram(one))
     if (service === undefined) throw new Error(NO_LAB)

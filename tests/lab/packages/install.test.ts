@@ -245,6 +245,17 @@ describe('[PG16] the lock', () => {
     expect(Object.keys(unzipSync(lab.packages![lab.services[0]!.packages![0]!]!))).toContain('a/__init__.py')
   })
 
+  it('remembers a compiled dependency, but not a name that may be misspelt', async () => {
+    const { files } = await installing('a\nhumanzie\n', [one('a', '1.0', {}, ['b>1']), wheel('b', '2', '', [], LINUX)])
+    const profile = browser()
+    expect((await profile.install(files)).problems[0]).toContain('you may mean humanize')
+    const { missing, problems } = await profile.report(files)
+    expect([missing, problems]).toMatchObject([
+      ['humanzie'],
+      [{ line: 1, message: expect.stringContaining('compiled') }],
+    ])
+  })
+
   it('refuses a file that the index has replaced', async () => {
     const { files } = await installing('a', [one('a', '1.0')])
     index.uploads = [wheel('a', '1.0', 'changed = True')]

@@ -8,7 +8,7 @@ import { problemsOf } from '../report.ts'
 import { fits, type Refusal } from '../resolve.ts'
 import { lockIn, resolveServices, type Downloaded, type Needed, type Site, type SitePackage } from '../site.ts'
 import { metadataText, zipOf } from '../wheel.ts'
-import { allowsPython, chooseFile, type Candidate } from './choose-file.ts'
+import { allowsPython, chooseFile, USE_ANOTHER, type Candidate } from './choose-file.ts'
 import { IndexError, Unreachable, type IndexClient } from './index-client.ts'
 import type { IndexFile } from './simple-api.ts'
 import { whyUnknown } from './unknown-name.ts'
@@ -36,15 +36,23 @@ export interface Installing {
  */
 export async function install(files: Files, lab: Lab, installing: Installing): Promise<Installation> {
   const source = new IndexSource(installing)
+  const lock = lockIn(files)
+  const obtain = async (needed: Needed): Promise<Downloaded | Refusal> => {
+    const found = await source.find(needed)
+    // The lock remembers a compiled package, so that nobody is asked to install it again.
+    const isCompiled = 'reason' in found && found.reason.endsWith(USE_ANOTHER) && needed.hashes === null
+    if (isCompiled && lock.missing(needed.name, needed.specifier) === undefined)
+      lock.addMissing({ ...needed, reason: found.reason.replaceAll(/\s+/g, ' ') })
+    return found
+  }
   const resolve = async () => {
-    const services = await resolveServices(files, lab, installing.site, 'project', (needed) => source.find(needed))
+    const services = await resolveServices(files, lab, installing.site, 'project', obtain)
     return services.filter((service) => service !== null)
   }
   // The first pass reads only metadata, where the index offers it. The second one reports the downloads that failed.
   await source.download((await resolve()).flatMap(({ resolution }) => resolution.packages))
   const services = await resolve()
   const installed = await source.download(services.flatMap(({ resolution }) => resolution.packages))
-  const lock = lockIn(files)
   for (const one of installed) lock.add(one)
   return {
     lock: lock.isChanged ? lock.text() : null,

@@ -44,23 +44,23 @@ function lastLineOf(text: string, [from, to]: [number, number]): number {
 }
 
 function asTableRow(requirement: string): string {
-  const [, name, extra, version] = /^([\w-]+)(?:\[(\w+)\])?(.*)$/.exec(requirement)!
+  const [, name, extra, version] = /^([\w-]+)(?:\[([\w,-]+)\])?([^;]*)/.exec(requirement)!
   const quoted = `"${version || '*'}"`
-  return `${name} = ${extra === undefined ? quoted : `{version = ${quoted}, extras = ["${extra}"]}`}`
+  return `${name} = ${extra === undefined ? quoted : `{version = ${quoted}, extras = ["${extra.replaceAll(',', '", "')}"]}`}`
 }
 
 /** `open`: the offset after the array's opening bracket. */
 function addToArray(text: string, open: number, item: string): string | null {
-  let last: { start: number; end: number; hasComma: boolean } | null = null
+  let last: { start: number; end: number; comma?: number } | null = null
   for (const { 0: token, index } of text.slice(open).matchAll(/#.*|"(?:\\.|[^"\\\n])*"|'[^'\n]*'|[,\]]/g)) {
     const at = open + index
-    if (/^["']/.test(token)) last = { start: at, end: at + token.length, hasComma: false }
-    else if (token === ',' && last) last.hasComma = true
+    if (/^["']/.test(token)) last = { start: at, end: at + token.length }
+    else if (token === ',' && last) last.comma = at
     else if (token === ']') {
       if (last === null) return splice(text, open, open, item)
-      if (lineStart(text, at) <= last.start) return splice(text, last.end, last.end, `, ${item}`)
+      if (lineStart(text, at) <= (last.comma ?? last.start)) return splice(text, last.end, last.end, `, ${item}`)
       const added = insertLines(text, lineStart(text, at), `${indentAt(text, last.start) || '    '}${item},`)
-      return last.hasComma ? added : splice(added, last.end, last.end, ',')
+      return last.comma !== undefined ? added : splice(added, last.end, last.end, ',')
     }
   }
   return null

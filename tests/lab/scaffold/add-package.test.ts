@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { parse } from 'smol-toml'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
-import { addRequirements } from '../../../src/lab/packages/add-requirement.ts'
+import { addRequirements } from '../../../src/lab/scaffold/add-package.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 
 function added(own: Files, typed = 'humanize'): Files {
@@ -24,11 +24,11 @@ describe('[PG14] adding a package', () => {
       '[project]\ndependencies = [\n  "a"  # why ]\n]\n',
       '[project]\ndependencies = [\n  "a",  # why ]\n  "humanize",\n]\n',
     ],
-    ['pyproject.toml', '[project]\nname = "a"\n', '[project]\ndependencies = ["humanize"]\nname = "a"\n'],
+    ['pyproject.toml', '[project]\nname = "a"\n', '[project]\nname = "a"\ndependencies = ["humanize"]\n'],
     [
       'pyproject.toml',
       '[tool.poetry.dependencies]\na = "^1"\n',
-      '[tool.poetry.dependencies]\nhumanize = "*"\na = "^1"\n',
+      '[tool.poetry.dependencies]\na = "^1"\nhumanize = "*"\n',
     ],
     ['Pipfile', '[packages]\n', '[packages]\nhumanize = "*"\n'],
   ])('edits %s %j', (name, before, after) => {
@@ -57,6 +57,10 @@ describe('[PG14] adding a package', () => {
     })
   })
 
+  it('edits a Dockerfile that names its packages itself', () => {
+    expect(added(dockerfile('pip install redis'))['api/Dockerfile']).toMatch(/redis\nRUN pip install .*"humanize"\n$/)
+  })
+
   it('starts a list with what the code imports, and takes a pasted command', () => {
     expect(added({}, ' pip install humanize "arrow>=1" ')).toEqual({
       'api/requirements.txt': 'fastapi\nhumanize\narrow>=1\n',
@@ -68,6 +72,6 @@ describe('[PG14] adding a package', () => {
     [{}, 'a @ https://files.example/a.whl', 'Enter the name of a package'],
     [{ 'api/requirements.txt': '\nHumanize<4\n' }, 'humanize', 'api/requirements.txt:2 already asks for humanize'],
     [{ 'api/pyproject.toml': '[project\n' }, 'humanize', 'api/pyproject.toml:1: not valid TOML'],
-    [dockerfile('pip install redis'), 'humanize', 'api gets its packages from api/Dockerfile:4'],
+    [{ 'api/requirements.txt': 'a==1 --hash=sha256:00\n' }, 'humanize', 'Add humanize there, with its hash'],
   ])('explains what it cannot do: %j %s', (files, typed, words) => expect(() => added(files, typed)).toThrow(words))
 })
