@@ -5,7 +5,7 @@ import type { Lesson } from './lesson.ts'
 /** The files that define a lab besides its Compose file and its template. */
 const BESIDE = /^((docker-)?compose\.override\.ya?ml|samconfig\.toml|\.env)$/
 /** Matches the override of an exported project (src/lab/export/override.ts), which is not the learner's. */
-const WIRING = /^(#.*\n)*# Puts toxiproxy/
+const WIRING = /^(#.*\n)*# (Puts toxiproxy|Makes the services run in Docker)/
 
 const folderOf = (path: string): string => path.slice(0, path.indexOf('/') + 1)
 

@@ -281,6 +281,20 @@ describe('a project for one’s own machine', () => {
     )
   })
 
+  it.each([
+    [
+      '  cart: {build: ./payments, command: uvicorn main:app --port 8002, expose: [8002]}',
+      '`payments` and `cart` use 8002',
+    ],
+    ['  front: {image: nginx}', 'does not include `front`'],
+  ])('[PG13] connects the services directly if toxiproxy would cut one off: %s', (service, why) => {
+    const own = { ...files, 'compose.yaml': files['compose.yaml'].replace('  kafka:', `${service}\n  kafka:`) }
+    const given = { title: 'Orders', files: own, lab: readLab(own).lab!, checks: {}, faults: [], hasWorld: false }
+    const made = exported(given, kit)
+    expect(made['compose.override.yaml']).not.toMatch(/toxiproxy|networks/)
+    expect(made['README.md']).toContain(why)
+  })
+
   it('takes the place of networks that the file names: in two networks a name would be two services', () => {
     expect(project['compose.override.yaml']).toMatch(/orders:\n {4}networks: !override\n/)
     expect(project['compose.override.yaml']).toMatch(/payments:\n {4}networks:\n/)
@@ -307,7 +321,10 @@ describe('a project for one’s own machine', () => {
           JSON.stringify(scope),
         ).toBe(true)
       }
-      expect(new Set(overrideOf(made).services['toxiproxy']!.ports).size).toBe(Object.keys(client).length + 1)
+      const { toxiproxy } = overrideOf(made).services
+      const listeners = (JSON.parse(made['faultline/toxiproxy.json']!) as { listen: string }[]).map((one) => one.listen)
+      const canListen = new Set(listeners).size === listeners.length
+      expect(new Set(toxiproxy?.ports).size).toBe(canListen ? Object.keys(client).length + 1 : 0)
     },
   )
 })

@@ -94,5 +94,8 @@ export const overrideIn = (files: LabFiles, folder: string): string | undefined 
 
 export const isWiring = (files: LabFiles, path: string): boolean => {
   const text = textOf(files, path)
-  return text !== undefined && /^(#.*\r?\n)*# Puts toxiproxy and a tap between the services/.test(text)
+  return (
+    text !== undefined &&
+    /^(#.*\r?\n)*# (Puts toxiproxy and a tap between the services|Makes the services run in Docker)/.test(text)
+  )
 }

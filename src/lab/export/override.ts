@@ -101,12 +101,7 @@ function overrideOf(
   addressIn: (network: string) => string,
   clientPorts: number[],
 ): string {
-  // Compose resolves the paths of all its files from the folder of the first.
-  const root =
-    base
-      .replace(/[^/]+$/, '')
-      .replaceAll(/[^/]+/g, '..')
-      .slice(0, -1) || '.'
+  const root = rootFrom(base)
   const document = new Document({
     services: {
       ...Object.fromEntries(
@@ -119,11 +114,7 @@ function overrideOf(
             ...(serverOf(service) === undefined
               ? {
                   depends_on: { toxiproxy: { condition: 'service_started' }, tap: { condition: 'service_started' } },
-                  ...('PYTHONUNBUFFERED' in service.environment ? {} : { environment: { PYTHONUNBUFFERED: '1' } }),
-                  ...(lacksProbe(service, files)
-                    ? { healthcheck: { test: ['CMD', 'python', '-c', probeOf(service)] } }
-                    : {}),
-                  ...(isBarePython(service) ? { image: RESET, build: root } : {}),
+                  ...forDocker(service, files, root),
                 }
               : {}),
           },
@@ -171,6 +162,26 @@ function overrideOf(
   document.commentBefore = ` Puts toxiproxy and a tap between the services; \`docker compose up\` reads it by itself.\n Without them: docker compose -f ${base} up`
   return document.toString({ lineWidth: 0 })
 }
+
+/** An override for a project that toxiproxy cannot be put into. */
+export function unwiredOverride({ services }: Lab, base: string, files: Files): string {
+  const programs = services.filter((service) => serverOf(service) === undefined)
+  const document = new Document({
+    services: Object.fromEntries(programs.map((service) => [service.name, forDocker(service, files, rootFrom(base))])),
+  })
+  document.commentBefore = ' Makes the services run in Docker as they do in a lab.'
+  return document.toString({ lineWidth: 0 })
+}
+
+/** The path to the project's root. Compose resolves the paths in all its files from the folder of the first. */
+const rootFrom = (base: string): string => '../'.repeat(base.split('/').length - 1).slice(0, -1) || '.'
+
+/** What a lab provides by itself, and Docker has to be told. */
+const forDocker = (service: LabService, files: Files, root: string): object => ({
+  ...('PYTHONUNBUFFERED' in service.environment ? {} : { environment: { PYTHONUNBUFFERED: '1' } }),
+  ...(lacksProbe(service, files) ? { healthcheck: { test: ['CMD', 'python', '-c', probeOf(service)] } } : {}),
+  ...(isBarePython(service) ? { image: RESET, build: root } : {}),
+})
 
 /** The same healthcheck with Python, which every image has. */
 function probeOf({ healthcheck }: LabService): string {

@@ -4,7 +4,8 @@ import { composeFilesOf } from './compose-files.ts'
 import { imageOf, pinsIn } from './dockerfile.ts'
 import type { Exported } from './exported.ts'
 import { MANIFEST, manifestOf } from './manifest.ts'
-import { wire } from './override.ts'
+import { obstacleIn } from './obstacles.ts'
+import { unwiredOverride, wire } from './override.ts'
 import { readmeOf } from './readme.ts'
 
 /**
@@ -28,6 +29,7 @@ export function exportProject(given: Exported, kit: Kit): Files {
   const exported = { ...given, lab: { ...given.lab, services: given.lab.services.map(asContainer) } }
   const compose = composeFilesOf(exported.files)
   const { override, ...wiring } = wire(exported.lab, compose.base, exported.files)
+  const obstacle = obstacleIn(exported, compose.own)
   const pins = pinsIn(kit.lock)
   const contexts = Object.groupBy(
     exported.lab.services.filter(({ broker }) => broker === undefined),
@@ -41,14 +43,15 @@ export function exportProject(given: Exported, kit: Kit): Files {
     ...(Object.assign({}, ...images) as Record<string, string>),
     ...Object.fromEntries(Object.entries(kit.plugin).map(([name, text]) => [`faultline/${name}`, text])),
     ...compose.added,
-    [compose.wiring]: override,
+    [compose.wiring]:
+      obstacle?.isWired === false ? unwiredOverride(exported.lab, compose.base, exported.files) : override,
     'faultline/toxiproxy.json': json(wiring.toxiproxy),
     'faultline/tap.json': json(wiring.tap),
     'faultline/lab.json': json(wiring.lab),
     'faultline/faults.json': json(exported.faults),
     'pytest.ini': '[pytest]\npythonpath = .\naddopts = -p faultline.plugin\n',
     '.dockerignore': 'checks\nfaultline\n**/__pycache__\n',
-    [readmeName(exported.files)]: readmeOf(exported, pins, compose),
+    [readmeName(exported.files)]: readmeOf(exported, pins, compose, obstacle),
   }
   // The learner's own files stay as they are.
   const added = Object.fromEntries(Object.entries(generated).filter(([path]) => !Object.hasOwn(exported.files, path)))

@@ -1,11 +1,13 @@
 import type { ComposeFiles } from './compose-files.ts'
 import type { Exported } from './exported.ts'
+import type { Obstacle } from './obstacles.ts'
 
 /** Explains how to run the project, and how it differs from the simulated lab. */
 export function readmeOf(
   { title, files, lab, faults, checks, hasWorld }: Exported,
   pins: ReadonlyMap<string, string>,
   compose: ComposeFiles,
+  obstacle: Obstacle | null,
 ): string {
   const clients = [
     ...new Set(
@@ -18,7 +20,8 @@ export function readmeOf(
     .filter(({ broker }) => broker === undefined)
     .flatMap(({ name, published }) => published.map(({ host }) => `- ${name}: http://localhost:${host}`))
   const first = faults[0]
-  const hasChecks = Object.keys(checks).length > 0
+  const isWired = obstacle?.isWired ?? true
+  const hasChecks = isWired && Object.keys(checks).length > 0
   // The project's own pytest.ini does not load the plugin.
   const pytest = Object.hasOwn(files, 'pytest.ini') ? 'python -m pytest -p faultline.plugin' : 'pytest'
   const faultsSection = (name: string): string => `## Saved faults
@@ -49,11 +52,14 @@ This project runs on your own machine. You need Docker with Compose 2.24 or late
 docker compose up --build --detach
 \`\`\``,
     addresses.join('\n'),
-    `Traffic between the services passes through [toxiproxy](https://github.com/Shopify/toxiproxy), which injects network
+    isWired &&
+      `Traffic between the services passes through [toxiproxy](https://github.com/Shopify/toxiproxy), which injects network
 faults, and a tap, which records it (\`${compose.wiring}\`, \`faultline/\`). To run the services without them:
 \`docker compose ${compose.own.map((file) => `-f ${file}`).join(' ')} up\`.`,
+    obstacle?.why,
+    !isWired && 'The services therefore connect directly. Checks and injected faults work only in the simulated lab.',
     hasWorld && 'The simulated outside world is not included: requests to internet hosts go to the real internet.',
-    first !== undefined && faultsSection(first.name),
+    isWired && first !== undefined && faultsSection(first.name),
     hasChecks && checksSection,
   ]
   return `${sections.filter(Boolean).join('\n\n')}\n`

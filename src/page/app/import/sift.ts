@@ -1,4 +1,5 @@
 import { isFolderPath, isIgnoredName, isLitter, type LeftOut } from '../../../contract/folder.ts'
+import { PACKAGE_LOCK } from '../../../contract/packages.ts'
 import { folderOf } from '../../../lab/paths.ts'
 import { nameOf, type Entry, type Listing } from './listing.ts'
 
@@ -31,7 +32,7 @@ export function sift(listing: Pick<Listing, 'entries' | 'left'>): Sifted {
     const at = parts.findIndex(
       (part, i) =>
         isLitter(part) ||
-        isIgnoredName(part) ||
+        (isIgnoredName(part) && part !== PACKAGE_LOCK) ||
         part === 'site-packages' ||
         (environments.size > 0 && environments.has(parts.slice(0, i + 1).join('/'))),
     )
@@ -48,7 +49,7 @@ export function sift(listing: Pick<Listing, 'entries' | 'left'>): Sifted {
   for (const entry of listing.entries.filter(isWanted)) {
     const { path } = entry
     if (entries.has(path)) left.push({ path, why: 'an earlier file of the same name; the last one was imported' })
-    if (isFolderPath(path)) entries.set(path, entry)
+    if (isFolderPath(nameOf(path) === PACKAGE_LOCK ? folderOf(path) || path : path)) entries.set(path, entry)
     else left.push({ path, why: 'its name is not valid on every system' })
   }
   const folders = new Set([...entries.keys()].flatMap(foldersAbove))

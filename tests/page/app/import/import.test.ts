@@ -297,6 +297,8 @@ describe('a download that is imported again', () => {
       'its own README, override and .env',
       { ...SHOP, 'README.md': 'Mine', 'compose.override.yaml': 'services: {}\n', '.env': 'A=1\n' },
     ],
+    ['a package lock', { ...SHOP, 'faultline.lock': '# none\n' }],
+    ['no toxiproxy', { 'compose.yaml': `${compose}  front: {image: nginx}\n`, 'orders/main.py': '' }],
     ['no Compose file', { 'main.py': SHOP['orders/main.py'] }],
     [
       'a Compose file in a subfolder',
