@@ -63,7 +63,7 @@ test('[PG10] [PG13] a zip is imported, downloaded and imported again, and its ch
   const namesIn = (zip: Buffer) => Object.keys(unzipSync(zip)).map((name) => name.replace(/^[^/]+/, ''))
   expect([second.name, namesIn(second.zip)]).toEqual(['my-shop-2.zip', namesIn(first.zip)])
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(page.getByText('1 of 1 checks').first()).toBeVisible(SLOW)
+  await expect(page.getByText('Check result: passed 1, failed 0.')).toBeAttached(SLOW)
 })
 
 test('[PG10] a folder is chosen or dropped', async ({ page }, info) => {
