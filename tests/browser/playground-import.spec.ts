@@ -4,7 +4,7 @@ import { unzipSync } from 'fflate'
 import { linkTo, SHOP, under, zipOf } from '../page/app/import/projects.ts'
 import { violations } from './axe.ts'
 import { test } from './github.ts'
-import { editorReady, LAPTOP, SLOW } from './page.ts'
+import { code, editorReady, LAPTOP, SLOW } from './page.ts'
 import { expect, type Page } from './test.ts'
 
 test.use({ viewport: LAPTOP })
@@ -59,6 +59,7 @@ test('[PG10] [PG13] a zip is imported, downloaded and imported again, and its ch
   await page.goto(HOME)
   await choose(page, 'Choose a zip', first.zip)
   await expect(notices(page)).toContainText('Imported 4 files from work.zip')
+  await button(page, 'Dismiss').click()
   const second = await download(page)
   const namesIn = (zip: Buffer) => Object.keys(unzipSync(zip)).map((name) => name.replace(/^[^/]+/, ''))
   expect([second.name, namesIn(second.zip)]).toEqual(['my-shop-2.zip', namesIn(first.zip)])
@@ -145,5 +146,6 @@ test('[PG12] a pasted address meets the rate limit, and needs CORS', async ({ pa
 
   github.remaining = 2
   await button(page, 'Try again').click()
-  await expect(notices(page)).toContainText(/Imported 3 files from school\/shop at [\da-f]{7}/)
+  await editorReady(page)
+  await expect(code(page)).toContainText('FastAPI')
 })

@@ -25,7 +25,7 @@ export function ImportSection() {
     <section aria-labelledby="import">
       <h2 id="import">Import</h2>
       <div className={classes(styles.drop, isDragging && styles.dragging)}>
-        <p>{isDragging ? 'Drop to import.' : 'Drop a zip or a folder here. The files stay in this browser.'}</p>
+        <p>{isDragging ? 'Drop to import.' : 'Drop a zip or a folder here. Nothing is uploaded.'}</p>
         <div className={styles.row}>
           <Button icon={<FileArchive />} onPress={() => zip.current?.click()}>
             Choose a zip

@@ -3,7 +3,7 @@ import { useLocation } from 'wouter'
 import { messageOf } from '../../../../lib/error-message.ts'
 import { plural } from '../../../../lib/plural.ts'
 import { useAppStores, type Imported, type ImportSource } from '../../../stores/index.ts'
-import { toast } from '../../design/index.ts'
+import { toast, toastUntil } from '../../design/index.ts'
 
 export type ImportStep =
   | { kind: 'listing' | 'saving' }
@@ -52,7 +52,8 @@ export function useImport({ replace = false } = {}): Importing {
       const id = await all.create(imported)
       if (signal.aborted) return await all.remove(id)
       navigate(`/playground/${id}`, { replace })
-      if (!needsReview) toast(summaryOf(imported), 'healthy')
+      // A list of skipped files stays until it is dismissed, because a large project takes a while to open.
+      if (!needsReview) (imported.skipped.length > 0 ? toastUntil : toast)(summaryOf(imported))
     } catch (error) {
       show({ kind: 'failed', message: messageOf(error) })
     }
