@@ -8,6 +8,7 @@ import { currentText, reportUpdate } from './site-update.ts'
 const manifests = new Map<string, Promise<unknown>>()
 
 export async function fetchOk(address: string, init?: RequestInit): Promise<Response> {
+  // oxlint-disable-next-line no-restricted-globals -- only the page calls this, never a world
   const response = await fetch(address, init)
   if (!response.ok) throw new Error(`${address} answered ${response.status}`)
   return response

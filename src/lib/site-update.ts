@@ -1,4 +1,4 @@
-/** [K20] A site can be deployed again while a tab is open. The tab then asks for a reload instead of mixing versions. */
+/** [K20] If the site is deployed again while a tab is open, the tab asks for a reload instead of mixing versions. */
 export const UPDATED = 'Faultline was updated'
 
 /** The site no longer has a file of the version that this tab runs. */
@@ -25,6 +25,7 @@ export function reportUpdate(): SiteUpdated {
 
 /** Returns a file's text as the site has it now, bypassing all caches; null if the site does not respond. */
 export const currentText = (address: string): Promise<string | null> =>
+  // oxlint-disable-next-line no-restricted-globals -- only the page calls this, never a world
   fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(5000) })
     .then((response) => (response.ok ? response.text() : null))
     .catch(() => null)

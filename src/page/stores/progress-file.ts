@@ -124,7 +124,7 @@ export function readProgress(source: string): ProgressFile & { damaged: string[]
 function whyNoBackup(source: string): string {
   const start = source.slice(0, 200)
   if (source.trim() === '' || start.includes(`"${FORMAT}"`))
-    return 'This backup is incomplete or damaged. Copy it again, or download a new one in the browser that has your work.'
+    return 'This backup is incomplete or damaged. Copy it again, or download a new one where you did the work.'
   const what = start.includes('"faultline-sitting"') ? 'a sitting for grading, not a backup' : 'not a backup'
   return `This file is ${what}. Choose a file that was made with “Download a backup”.`
 }

@@ -2,7 +2,7 @@ import { isRecord } from '../../../lib/is-record.ts'
 import { DEFAULT_SETTINGS, type Settings, type SettingsStore } from '../settings.ts'
 
 /** Which settings a backup holds. The others depend on the machine, or must not come from a file. */
-export const IN_BACKUP = {
+const IN_BACKUP = {
   theme: true,
   pace: true,
   layouts: true,
@@ -10,6 +10,7 @@ export const IN_BACKUP = {
   reading: true,
   tabs: true,
   name: true,
+  inClass: true,
   wraps: true,
   fileTree: true,
   singleKeys: true,

@@ -41,7 +41,7 @@ const WORDS: Record<StorageRisk, Pick<StorageState, 'title' | 'text'>> = {
   },
   frame: {
     title: 'Your work may be deleted when you quit the browser.',
-    text: 'This page is shown inside another site. Browsers store such a page’s data separately, and Safari only briefly.',
+    text: 'This page is shown inside another site, so its data is stored separately. Safari keeps it only briefly.',
   },
   blocked: {
     title: 'This browser’s storage for this site is full or blocked.',

@@ -34,7 +34,8 @@ export function BackupSection() {
       <p>
         {platform === null
           ? 'Your work is stored only in this browser. '
-          : 'Your learning platform stores your results, and as many of your files as it has room for. Projects and sittings are stored only in this browser. '}
+          : 'Your learning platform stores your results, and as many of your files as it has room for. ' +
+            'Projects and sittings are stored only in this browser. '}
         A backup holds all of it, and also takes it to another browser. Restoring one never overwrites your work.
       </p>
       <p className={styles.actions}>

@@ -18,7 +18,8 @@ const SITTINGS: Record<SittingOutcome, (title: string) => string> = {
   finished: (title) => `Restored your finished sitting of ${title}.`,
   running: (title) => `Restored your unfinished sitting of ${title}. ${CLOCK}`,
   'own-files': (title) =>
-    `Updated your unfinished sitting of ${title}. Its editor keeps this browser’s files, which differ from the backup’s. ${CLOCK}`,
+    `Updated your unfinished sitting of ${title}. ` +
+    `Its editor keeps this browser’s files, which differ from the backup’s. ${CLOCK}`,
   kept: (title) => `Skipped the sitting of ${title}: this browser has a different or later one.`,
 }
 
@@ -35,17 +36,20 @@ export function restoredText(restored: Restored, cards: readonly LessonCard[]): 
     results > 0 && `Loaded the results of ${plural(results, 'lesson')}, and kept any better ones in this browser.`,
     files.length > 0 && `Restored your files for ${lessons(files)}.`,
     kept.length > 0 &&
-      `Skipped the files for ${lessons(kept)}, which you have changed in this browser. To use the backup’s, reset all files of the lesson, then restore again.`,
+      `Skipped the files for ${lessons(kept)}, which you have changed in this browser. ` +
+        'To use the backup’s, reset all files of the lesson, then restore again.',
     projects.length > 0 && `Restored ${plural(projects.length, 'project')}: ${quoted(projects)}.`,
     copies.length > 0 &&
-      `Where a project differs from the one in this browser, you now have both. The backup’s version is ${quoted(copies)}.`,
+      'Where a project differs from the one in this browser, you now have both. ' +
+        `The backup’s version is ${quoted(copies)}.`,
     ...restored.sittings.map(({ name, outcome }) => SITTINGS[outcome](lessons([name]))),
     incidents > 0 && `Restored ${plural(incidents, 'incident')} of the day.`,
     answers.length > 0 && `Restored your answers in ${plural(answers.length, 'lesson')}.`,
     keptAnswers.length > 0 && `Skipped the answers for ${lessons(keptAnswers)}: you have given others in this browser.`,
     restored.hasSettings && 'Restored the settings that you had not changed in this browser.',
     unknown.length > 0 &&
-      `This course does not have ${quoted(unknown)}, so that work is stored but not shown. Is the backup from another course?`,
+      `This course does not have ${quoted(unknown)}, so that work is stored but not shown. ` +
+        'Is the backup from another course?',
   ].filter((sentence) => sentence !== false)
   return sentences.length === 0 ? ['This browser already has everything in this backup.'] : sentences
 }

@@ -43,7 +43,10 @@ export function useDownloadBackup(): () => Promise<string> {
       // Swedish dates are written as in ISO 8601, and unlike toISOString use the learner's time zone.
       saveAs(`faultline-backup-${now.toLocaleDateString('sv')}.json`, file, 'application/json')
       if (file.size > LARGEST_BACKUP_MB * 1e6)
-        return `The backup is over ${LARGEST_BACKUP_MB} MB, too large to restore. Download your largest projects and delete them, then make another.`
+        return (
+          `The backup is over ${LARGEST_BACKUP_MB} MB, too large to restore. ` +
+          'Download your largest projects and delete them, then make another.'
+        )
       if (problem === '') (await reminder())?.getState().noteBackup(now.getTime())
       return problem
     } catch (error) {

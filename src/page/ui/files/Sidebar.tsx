@@ -4,6 +4,7 @@ import { canEdit, useLessonStores, useSettings, useUi, useWorkspace } from '../.
 import type { SidebarView } from '../../stores/ui.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { classes, Guard, IconButton, NOT_LOADED } from '../design/index.ts'
+import { loadEditor } from '../editor/load.ts'
 import { nextTask, whenIdle } from '../idle.ts'
 import { useIsPhone } from '../use-media-query.ts'
 import { countFiles, sidebarView } from './sidebar-view.ts'
@@ -11,7 +12,11 @@ import styles from './Sidebar.module.css'
 
 /** The views wait for the text and the buttons to load, and let the editor's request go first. */
 const SidebarViews = lazy(() =>
-  new Promise<void>((resolve) => void whenIdle(resolve, 500)).then(nextTask).then(() => import('./SidebarViews.tsx')),
+  new Promise<void>((resolve) => void whenIdle(resolve, 500))
+    // The editor's own idle callback may run later than this one. The editor reports a failure itself.
+    .then(() => void loadEditor().catch(() => {}))
+    .then(nextTask)
+    .then(() => import('./SidebarViews.tsx')),
 )
 
 function useSidebarView(): SidebarView | null {

@@ -1,4 +1,5 @@
 import { CircleCheckBig, ListChecks } from 'lucide-react'
+import { UPDATED } from '../../../../lib/site-update.ts'
 import { useEffect, useRef } from 'react'
 import { GUARDS_EXPLAINED } from '../../../../contract/guards.ts'
 import {
@@ -99,7 +100,12 @@ export function ChecksPanel() {
   if (status === 'failed' && failure) {
     return (
       <div>
-        <EmptyState tone="failed" icon={<ListChecks />} title={failure.title} action={check('Check again')}>
+        <EmptyState
+          tone="failed"
+          icon={<ListChecks />}
+          title={failure.title}
+          action={failure.title === UPDATED ? undefined : check('Check again')}
+        >
           <InlineCode text={isOwn && failure.title === CHECKS_BROKEN ? ownHelp(failure.detail) : failure.help} />
         </EmptyState>
         <pre className={styles.explanation} tabIndex={0}>
