@@ -383,6 +383,11 @@ export const SUITES: Suite[] = [
     files: ['tests/browser/page-backup.spec.ts', 'tests/browser/page-updated.spec.ts'],
     dependsOn: [...LAB, ...PAGE, ...SITTINGS],
   },
+  {
+    name: 'browser-playground-journey',
+    files: ['tests/browser/playground-journey.spec.ts'],
+    dependsOn: [...SEARCH, ...PAGE],
+  },
   // The last row includes all pages that no other row names.
   {
     name: 'browser-pages',
