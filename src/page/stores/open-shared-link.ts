@@ -40,7 +40,10 @@ export async function openShared(
 ): Promise<LessonStores> {
   const links = await ports.links()
   const began = applyEdits(lesson.start, link.edits)
-  const workspace = createWorkspace(lesson, draftOf(lesson, filesShown(began, link)))
+  const shown = filesShown(began, link)
+  // A folder's or a project's files are no edits of anything, so none is marked as changed.
+  const base = lesson.id === FOLDER_LINK ? { ...lesson, start: { ...shown } } : lesson
+  const workspace = createWorkspace(base, draftOf(base, shown))
   workspace.setState({ hold: 'viewing' })
   const all = () => workspace.getState().files
   // A project's checks are among its files, but its services do not get them.
@@ -148,11 +151,7 @@ export function filesAtMoment(began: ProjectFiles, { commands, moment, until }: 
 /** Makes a draft that opens the lesson's first file in front, and the changed files beside it. */
 function draftOf(lesson: Lesson, files: ProjectFiles): Draft {
   const edits = editsOf(lesson.start, files)
-  // A link to a folder's run contains all files.
-  const changed =
-    lesson.id === FOLDER_LINK
-      ? []
-      : Object.keys(edits).filter((path) => files[path] !== undefined && !lesson.open.includes(path))
+  const changed = Object.keys(edits).filter((path) => files[path] !== undefined && !lesson.open.includes(path))
   const open = [...lesson.open.filter((path) => files[path] !== undefined), ...changed]
   return { lessonId: lesson.id, version: 0, edits, open, active: open[0] ?? '', start: { ...lesson.start } }
 }

@@ -29,12 +29,13 @@ export function lessonOf(name: string, files: ProjectFiles, contexts: readonly s
 export const groundOfLink = (lesson: Lesson): Lesson => ({ ...lesson, id: FOLDER_LINK, start: {} })
 
 /** Wraps somebody's shared folder or project as a lesson for viewing. */
-export function lessonOfLink({ project }: RunLink, files: ProjectFiles, prose: ProseSection[]): Lesson {
+export function lessonOfLink({ project, moment }: RunLink, files: ProjectFiles, prose: ProseSection[]): Lesson {
   const lesson = lessonOf(project?.name ?? 'Shared run', files)
   return groundOfLink({
     ...lesson,
     part: { ...lesson.part, title: project === undefined ? 'Somebody’s folder' : 'Shared project' },
     summary: 'Send it requests, inject faults and read its code. To edit it, fork it.',
+    ...(project !== undefined && moment !== undefined ? { layout: 'watch' } : {}),
     prose,
   })
 }
