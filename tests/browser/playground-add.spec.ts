@@ -87,7 +87,7 @@ test('[PG9] a name that is taken, and a broken Compose file, get a message', asy
   const redis = await openDialog(page, 'Add Redis')
   await expect(redis.getByRole('alert')).toContainText('compose.yaml:3: there is no folder ./nowhere')
   await shot(page, 'broken')
-  await redis.getByRole('button', { name: 'Go to line 3' }).click()
+  await redis.getByRole('button', { name: 'Go to line' }).click()
   await expect(redis).toBeHidden()
 })
 

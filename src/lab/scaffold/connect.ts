@@ -110,12 +110,15 @@ def ${client.action}(item: dict) -> None:
     asyncio.run(${client.action}_async(item))
 `
 
-/** Says which lines a service that is not built on FastAPI needs. */
+/** Says which lines a service that is not built on FastAPI needs, besides the import of a module. */
+export function noteLines(draft: Draft, program: Program, module: string, ...lines: string[]): void {
+  const reason = `\`${program.service.name}\` is not a FastAPI service, so Add leaves its code alone.`
+  const code = [importOf(program, module), ...lines].join('\n\n')
+  draft.note(`${reason} Add these lines to ${program.entry ?? 'it'}:`, code)
+}
+
 export function noteCall(draft: Draft, program: Program, module: string, action: string): void {
-  draft.note(
-    `\`${program.service.name}\` is not a FastAPI service, so Add leaves its code alone. Add the import to ${program.entry ?? 'its code'}, and the call wherever you need it:`,
-    `${importOf(program, module)}\n\n${module}.${action}({"id": "1", "name": "teapot"})`,
-  )
+  noteLines(draft, program, module, `# Wherever you need it:\n${module}.${action}({"id": "1", "name": "teapot"})`)
 }
 
 /** Makes a service hand each new item to another. Returns its handler, or null if the learner has lines to add. */
@@ -145,6 +148,6 @@ export const creatingItem = (url: string): string => `response = lab.post("${url
 assert response.status == 201, f"got {response.status}, expected 201"`
 
 /** The lines of a check that wait until the created item is listed. */
-export const awaitingItem = (url: string, service: string): string => `item = response.json()
-arrived = lab.wait(lambda: item in lab.get("${url}").json())
-assert arrived, f"${service} does not list item {item['id']}"`
+export const awaitingItem = (url: string, service: string): string => `item_id = response.json()["id"]
+arrived = lab.wait(lambda: item_id in lab.get("${url}").text)
+assert arrived, f"${service} does not list item {item_id}"`

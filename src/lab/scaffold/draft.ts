@@ -1,5 +1,5 @@
 import { textOf, type Files } from '../../contract/files.ts'
-import type { LabService, SourceProblem } from '../../contract/lab.ts'
+import type { LabService } from '../../contract/lab.ts'
 import type { AddNote, AddRefusal } from '../../contract/scaffold.ts'
 import { COMPOSE_FILES, composeFileIn, filesBeside, readVariables } from '../compose/compose-files.ts'
 import { defaultComposeFor } from '../compose/default-compose.ts'
@@ -40,7 +40,7 @@ export class Draft {
     this.files = { ...files }
     const found = composeFileIn(files)
     this.composePath = found ?? COMPOSE_FILES[0]!
-    if (hasLab(files)) this.services = this.#read('Correct this first.')
+    if (hasLab(files)) this.services = this.#read('The project has to run before you can add to it.')
     if (found === null) this.files[this.composePath] = defaultComposeFor(files, '')?.compose ?? 'services:\n'
   }
 
@@ -51,8 +51,9 @@ export class Draft {
   #read(consequence: string): LabService[] {
     const { lab, problems } = readLab(this.files)
     if (lab !== null) return lab.services
-    const { file, line, message, help } = problems[0] as SourceProblem
-    throw new Refused({ problem: `${file}:${line}: ${message}. ${help} ${consequence}`, place: { file, line } })
+    const lines = problems.slice(0, 3).map(({ file, line, message, help }) => `${file}:${line}: ${message}. ${help}`)
+    const { file, line } = problems[0]!
+    throw new Refused({ problem: [consequence, ...lines].join('\n'), place: { file, line } })
   }
 
   service(name: string): LabService {
@@ -76,7 +77,8 @@ export class Draft {
   }
 
   note(text: string, code?: string): void {
-    if (!this.notes.some((note) => note.text === text)) this.notes.push(code === undefined ? { text } : { text, code })
+    if (!this.notes.some((note) => note.text === text && note.code === code))
+      this.notes.push(code === undefined ? { text } : { text, code })
   }
 
   /** Why a new service cannot have this name; '' if it can. */
@@ -96,7 +98,7 @@ export class Draft {
     return freeName(wanted, (name) => this.nameProblem(name) !== '')
   }
 
-  /** The first port from `wanted` on that no Compose file mentions. A lab leaves out some services that Docker starts. */
+  /** The first port from `wanted` on that no Compose file mentions. Docker may start more services than a lab. */
   freePort(wanted: number): number {
     const written = this.#composeFiles().flatMap((path) => this.text(path).match(/\d+/g) ?? [])
     const taken = [...written.map(Number), ...this.services.flatMap(({ published }) => published.map((p) => p.host))]

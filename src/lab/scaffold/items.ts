@@ -2,7 +2,7 @@ import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Draft } from './draft.ts'
 import { bodyOf, codeOf, statementsOf, type Statement } from './edit/python.ts'
 import { insertLines, splice } from './edit/text.ts'
-import { addModule, importInto, pathIn, programOf, setUpInEntry, type Program } from './program.ts'
+import { addModule, importInto, modulesNamed, pathIn, setUpInEntry, usesModule, type Program } from './program.ts'
 
 /**
  * All starter code is about one resource, the item. A service has one function through which each new item passes, and
@@ -94,7 +94,9 @@ const endsWithReturn = (body: readonly Statement[]): boolean =>
   /^return\b/.test(body.at(-1)!.code) && body.at(-1)!.indent === body[0]!.indent
 
 export function findHandler(draft: Draft, program: Program): Handler | null {
-  const modules = Object.keys(draft.files).filter((path) => path.replace(/\d*\.py$/, '') === pathIn(program, 'items'))
+  const modules = modulesNamed(program, 'items')
+    .filter((module) => !program.isShared || usesModule(draft, program, module))
+    .map((module) => pathIn(program, `${module}.py`))
   for (const file of [program.entry ?? [], modules].flat()) {
     const found = findIn(draft.text(file))
     if (found === null) continue
@@ -123,7 +125,7 @@ export function ensureHandler(draft: Draft, program: Program): Handler {
   const path = /["']\/(items\b|\{)/.test(program.sources) ? '/example/items' : '/items'
   const module = addModule(draft, program, 'items', itemsModule(path))
   setUpInEntry(draft, program, module, (app) => `${app}.include_router(${module}.router)`)
-  return findHandler(draft, programOf(draft, program.service.name))!
+  return { file: pathIn(program, `${module}.py`), list: program.url + path, source: program.url + path }
 }
 
 /** Adds `await module.call(item)` to the handler: as its last step, or with `first` before the other additions. */
@@ -135,6 +137,14 @@ export function addStep(draft: Draft, program: Program, { file }: Handler, call:
   const end = endsWithReturn(body) ? body.at(-1)!.start : body.at(-1)!.end
   draft.files[file] = insertLines(text, first && step ? step.start : end, `${indent}await ${call}(item)`)
   importInto(draft, program, file, call.split('.')[0]!)
+}
+
+/** The fields that the learner has added to `Item`. */
+export function ownFields(draft: Draft, { file }: Handler): string[] {
+  const statements = statementsOf(draft.text(file))
+  const at = statements.findIndex(({ code }) => code.startsWith('class Item('))
+  const fields = (at < 0 ? [] : bodyOf(statements, at)).flatMap(({ code }) => /^\w+(?=: *\S)/.exec(code) ?? [])
+  return fields.filter((field) => field !== 'id' && field !== 'name')
 }
 
 /** Whether the items are still kept by the starter's three lines, and by nothing else. */

@@ -34,7 +34,8 @@ export function requirePackages(draft: Draft, { service, folder }: Program, want
   const fastapi = asked.find(({ name }) => name === 'fastapi')
   if (fastapi?.specifier && !satisfies(FASTAPI_VERSION, fastapi.specifier) && !fastapi.specifier.includes('0.168'))
     draft.note(
-      `${fastapi.place.file} asks for \`fastapi${fastapi.specifier}\`. The new code is written for the lab's version: change that line to \`${PACKAGES.fastapi}\` before you run the project in Docker.`,
+      `${fastapi.place.file} asks for \`fastapi${fastapi.specifier}\`. The new code is written for the lab's ` +
+        `version: change that line to \`${PACKAGES.fastapi}\` before you run the project in Docker.`,
     )
   const missing = wanted.filter((one) => !asked.some(({ name }) => name === readRequirement(one)!.name))
   if (missing.length === 0) return

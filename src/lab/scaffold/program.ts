@@ -19,8 +19,11 @@ export interface Program {
   served: string
   /** Its address inside the lab. */
   url: string
-  /** The text of all its Python files. */
+  /** The Python files in `folder`, and their text. */
+  paths: string[]
   sources: string
+  /** Another service starts a different program from the same build context. */
+  isShared: boolean
   isFastApi: boolean
 }
 
@@ -61,14 +64,19 @@ export function programOf(draft: Draft, name: string): Program {
   ]
   const { entry = null, pkg = '' } = candidates.find((one) => one.entry !== undefined) ?? {}
   const folder = entry === null ? service.context : folderOf(entry)
-  const sources = paths
-    .filter((path) => folder === '' || path.startsWith(`${folder}/`))
-    .map((path) => draft.text(path))
-    .join('\n')
-  const port = optionIn(words, '--port') ?? service.ports[0] ?? 8000
-  const isFastApi = /^\s*(from|import)\s+fastapi\b/m.test(sources)
-  return { service, entry, folder, pkg, served, url: `http://${name}:${port}`, sources, isFastApi }
+  const others = draft.services.filter((other) => other !== service)
+  const nested = others.map(({ context }) => context).filter((other) => other !== folder && isIn(other, folder))
+  const own = paths.filter((path) => isIn(path, folder) && !nested.some((other) => isIn(path, other)))
+  const sources = own.map((path) => draft.text(path)).join('\n')
+  const isShared = others.some(
+    (other) => runsOwnCode(other) && other.context === service.context && `${other.command}` !== `${service.command}`,
+  )
+  const isFastApi = /^\s*(from|import)\s+fastapi\b/m.test(isShared && entry !== null ? draft.text(entry) : sources)
+  const url = `http://${name}:${optionIn(words, '--port') ?? service.ports[0] ?? 8000}`
+  return { service, entry, folder, pkg, served, url, paths: own, sources, isShared, isFastApi }
 }
+
+const isIn = (path: string, folder: string): boolean => folder === '' || path.startsWith(`${folder}/`)
 
 function optionIn(words: readonly string[], option: string): string | undefined {
   const at = words.findIndex((word) => word === option || word.startsWith(`${option}=`))
@@ -84,6 +92,20 @@ export const pathIn = ({ folder }: Program, name: string): string => resolvePath
 
 export const importOf = ({ pkg }: Program, module: string): string =>
   pkg === '' ? `import ${module}` : `from ${pkg} import ${module}`
+
+/** Whether the entry file names a module. */
+export const usesModule = (draft: Draft, { entry }: Program, module: string): boolean =>
+  entry !== null && new RegExp(`\\b${module}\\.`).test(codeOf(draft.text(entry)))
+
+/** The modules beside the entry file that are called `stem`, `stem2` and so on. */
+export const modulesNamed = (program: Program, stem: string): string[] =>
+  program.paths
+    .filter((path) => path.replace(/\d*\.py$/, '') === pathIn(program, stem))
+    .map((path) => path.slice(path.lastIndexOf('/') + 1, -'.py'.length))
+
+/** The module that an earlier addition wrote with this text, if the learner has not changed it since. */
+export const moduleWith = (draft: Draft, program: Program, stem: string, text: string): string | undefined =>
+  modulesNamed(program, stem).find((module) => draft.text(pathIn(program, `${module}.py`)) === text)
 
 /** Writes a new module beside the entry file, under a name that the program does not use yet. Returns that name. */
 export function addModule(draft: Draft, program: Program, wanted: string, text: string): string {
@@ -137,7 +159,7 @@ export function setUpInEntry(
   const changed = entry === null ? null : addBelowApp(draft.text(entry), served, lineFor)
   if (entry === null || changed === null) {
     draft.note(
-      `Add could not find where \`${service.name}\` creates its application. To use \`${module}.py\`, add these lines there:`,
+      `Add could not find where \`${service.name}\` creates its application. Add these lines there:`,
       `${importOf(program, module)}\n\n${lineFor(served)}`,
     )
     return false

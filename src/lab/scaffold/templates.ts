@@ -10,7 +10,7 @@ const TEMPLATES: Record<TemplateId, { title: string; adds: AddKind[]; about: str
   rest: {
     title: 'REST API',
     adds: [],
-    about: 'One FastAPI service, `api`, that creates and lists items.',
+    about: 'The FastAPI service `api` creates and lists items.',
     steps: [
       `${CREATE}, then ${list('list the items')}.`,
       'Give `Item` a field in [api/main.py](api/main.py), such as `price: int = 0`. The service reloads as you type.',
@@ -65,7 +65,7 @@ const TEMPLATES: Record<TemplateId, { title: string; adds: AddKind[]; about: str
     steps: [
       `${CREATE}. See the [row](panel:database) and the [event](panel:bus).`,
       `Ask \`worker\` ${list('which items it has missed', 'worker:8002/missing')}. So far, none.`,
-      'Press **Find what breaks**. Can an item be stored but never published? [swarm.yaml](swarm.yaml) says it must not.',
+      'Press **Find what breaks**. Can an item be stored but never published? See [swarm.yaml](swarm.yaml).',
       'Fix `create_item` in [api/main.py](api/main.py) with a transactional outbox.',
     ],
   },
@@ -75,7 +75,7 @@ const TEMPLATES: Record<TemplateId, { title: string; adds: AddKind[]; about: str
     about: '`api` calls `inventory`. Prometheus collects their metrics for Grafana, and Jaeger their spans.',
     steps: [
       `${CREATE} a few times, and open the [dashboard](panel:metrics#dashboards).`,
-      `Look at a [trace](panel:traces), or ${list('ask Jaeger for it', 'jaeger:16686/api/traces?service=api&limit=1')}.`,
+      `Look at a [trace](panel:traces), or ${list('ask Jaeger', 'jaeger:16686/api/traces?service=api&limit=1')}.`,
       'Slow `inventory` down under [Faults](panel:faults), create more items, and watch the latency rise.',
       'Add a metric of your own in [api/metrics.py](api/metrics.py).',
     ],

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { renderReadme } from '../../../src/course/lesson/readme.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { addToDockerfile, addToToml } from '../../../src/lab/scaffold/edit/requirements.ts'
 import { scaffold } from '../../../src/lab/scaffold/index.ts'
 import { added, FLASK, IMPORTED, planOf, templateOf } from './projects.ts'
 
@@ -16,6 +15,8 @@ describe('[PG8] an addition', () => {
     for (const files of [added(REST, 'postgres', 'kafka'), added(REST, 'kafka', 'postgres')]) {
       expect(files['api/main.py']).toContain('    await database.save(item)\n    await kafka_producer.publish(item)\n')
       expect(files['api/main.py']).not.toContain('ITEMS')
+      for (const name of ['psycopg[binary]', 'psycopg-pool', 'aiokafka'])
+        expect(files['api/pyproject.toml']).toContain(`    "${name}==`)
     }
   })
 
@@ -24,6 +25,11 @@ describe('[PG8] an addition', () => {
     const files = added({ ...REST, 'api/main.py': main }, 'postgres')
     expect(files['api/main.py']).toContain('    ITEMS[item["id"]] = item\n    await database.save(item)\n')
     expect(files['api/database.py']).toContain('@router.get("/db/items")')
+  })
+
+  it('says which fields of an item the table lacks', () => {
+    const main = REST['api/main.py']!.replace('name: str', 'name: str\n    price: int = 0')
+    expect(notesOf({ ...REST, 'api/main.py': main }, 'postgres')).toContain('no column for `price`')
   })
 
   it('takes free names and ports the second time', () => {
@@ -42,6 +48,21 @@ describe('[PG8] an addition', () => {
     expect(files['prometheus/prometheus.yml']).toContain('worker:8002')
     expect(files['worker/main.py']).toContain('metrics.set_up(app)\ntracing.set_up()\n')
     expect(() => planOf(files, 'jaeger')).toThrow('The project already has Jaeger')
+  })
+
+  it('keeps apart two services that are built from one folder', () => {
+    const app = 'from fastapi import FastAPI\napp = FastAPI()\n'
+    const service = (name: string) => `  ${name}:\n    build: .\n    command: uvicorn ${name}:app\n`
+    const start = { 'compose.yaml': `services:\n${service('a')}${service('b')}`, 'a.py': app, 'b.py': app }
+    const files = added(start, 'prometheus', 'jaeger', 'postgres', { kind: 'redis', connect: ['b'] })
+    for (const path of ['a.py', 'b.py']) expect(files[path]).toContain('metrics.set_up(app)\ntracing.set_up()\n')
+    expect(files['items.py']).not.toContain('redis')
+    expect(files['items2.py']).toContain('redis_producer.publish(item)')
+  })
+
+  it('needs no service to connect', () => {
+    for (const kind of ['postgres', 'kafka', 'prometheus', 'jaeger'] as const)
+      expect(planOf(REST, { kind, connect: [] }).edits).not.toHaveProperty(['api/main.py'])
   })
 
   it('writes a Compose file for a folder that ran without one', () => {
@@ -68,7 +89,9 @@ describe("[PG9] the learner's code", () => {
 
   it('stays as it is where it is not understood, and a note has the lines to add', () => {
     expect(planOf(FLASK, 'redis').edits).not.toHaveProperty(['app.py'])
-    expect(notesOf(FLASK, 'redis')).toContain('import redis_producer\n\nredis_producer.publish(')
+    expect(notesOf(added(FLASK, 'kafka'), { kind: 'redis', connect: ['web'] })).toContain(
+      'import redis_producer\n\n# Wherever you need it:\nredis_producer.publish(',
+    )
     const elsewhere = { ...REST, 'api/main.py': 'from site_a import app\n', 'api/site_a.py': REST['api/main.py']! }
     expect(notesOf(elsewhere, 'nats')).toContain('import nats_producer\n\napp.include_router(nats_producer.router)')
   })
@@ -77,6 +100,13 @@ describe("[PG9] the learner's code", () => {
     const dockerfile = REST['api/Dockerfile']!.replace('COPY . .', 'COPY main.py ./')
     const files = added({ ...REST, 'api/Dockerfile': dockerfile }, 'postgres')
     expect(files['api/Dockerfile']).toContain('COPY main.py ./\nCOPY database.py ./\n')
+  })
+
+  it('gets its packages in the Dockerfile, if that is where it lists them', () => {
+    const dockerfile = 'FROM python:3.14\nRUN pip install \\\n  fastapi uvicorn\nCOPY . .\n'
+    expect(added({ ...REST, 'api/Dockerfile': dockerfile }, 'redis')['api/Dockerfile']).toBe(
+      dockerfile.replace('COPY', 'RUN pip install --no-cache-dir "redis==8.2.*"\nCOPY'),
+    )
   })
 
   it('gets a note where Docker needs more than Add can write', () => {
@@ -94,32 +124,6 @@ describe("[PG9] the learner's code", () => {
       expect(scaffold.plan(REST, { kind: 'postgres', name, connect: [], consumer: null })).toMatchObject({
         field: 'name',
       })
-  })
-})
-
-describe('[PG9] a package joins the list as it is written', () => {
-  it.each([
-    ['[project]\ndependencies = ["a[b]"]  # x\n', '[project]\ndependencies = ["a[b]", "p[e]==1.*"]  # x\n'],
-    ['[project]\ndependencies = []\n', '[project]\ndependencies = ["p[e]==1.*"]\n'],
-    [
-      '[project]\r\ndependencies = [\r\n  \'a\' # [1], "b"\r\n]\r\n',
-      '[project]\r\ndependencies = [\r\n  \'a\', # [1], "b"\r\n  "p[e]==1.*",\r\n]\r\n',
-    ],
-    [
-      '[project]\nname = "a"\n\n[tool.x]\ndependencies = []',
-      '[project]\nname = "a"\ndependencies = ["p[e]==1.*"]\n\n[tool.x]\ndependencies = []',
-    ],
-    [
-      '[tool.poetry.dependencies]\na = "*"',
-      '[tool.poetry.dependencies]\na = "*"\np = {version = "==1.*", extras = ["e"]}\n',
-    ],
-    ['[project]\ndynamic = ["dependencies"]\n', null],
-  ])('%j', (before, after) => expect(addToToml(before, 'p[e]==1.*')).toBe(after))
-
-  it('after the whole pip command of a Dockerfile', () => {
-    expect(addToDockerfile('FROM python\nRUN pip install \\\n  a\nCOPY . .\n', 2, 'p')).toBe(
-      'FROM python\nRUN pip install \\\n  a\nRUN pip install --no-cache-dir "p"\nCOPY . .\n',
-    )
   })
 })
 

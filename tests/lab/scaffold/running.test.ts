@@ -56,7 +56,8 @@ describe('[PG8] additions work together', { timeout: TIMEOUT }, () => {
       files = { ...files, ...edits }
       lines.push(...notes[0]!.code!.split('\n').filter(Boolean))
     }
-    const route = `\n\n@app.post("/")\ndef create():\n${lines.map((line) => `    ${line}\n`).join('')}    return "done"\n`
+    const body = [...lines, 'return "done"'].join('\n    ')
+    const route = `\n\n@app.post("/")\ndef create():\n    ${body}\n`
     const check = `def test_arrives(lab):
     """The item arrives"""
     assert lab.post("http://web:5000/").text == "done"
@@ -66,7 +67,7 @@ describe('[PG8] additions work together', { timeout: TIMEOUT }, () => {
   })
 
   it('the swarm finds the item that a dual write loses', async () => {
-    const { code, stdout } = await faultline(folderOf(templateOf('dual-write')), 'swarm', '.', '--seeds', '1..20')
+    const { code, stdout } = await faultline(folderOf(templateOf('dual-write')), 'swarm', '.', '--seeds', '1..10')
     expect(stdout).toContain('every item of api reaches worker')
     expect(code).toBe(1)
   })

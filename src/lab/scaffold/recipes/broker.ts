@@ -49,6 +49,7 @@ assert published, "${name} has received no message"`
         `${claim}\n${creating}\n${awaitingItem(`${url}/items`, consumer)}`,
       )
     }
-    const text = `Create an item: \`${service}\` publishes it to ${channel}${consumer === null ? '' : `, and \`${consumer}\` handles it`}.`
+    const handling = consumer === null ? '' : `, and \`${consumer}\` handles it`
+    const text = `Create an item: \`${service}\` publishes it to ${channel}${handling}.`
     return { show: handler.file, next: { text, request: postItem(handler.source), view: 'bus' } }
   }

@@ -40,10 +40,18 @@ ${healthcheck(['CMD-SHELL', '/opt/kafka/bin/kafka-broker-api-versions.sh --boots
   producer: {
     standard: ['import json'],
     imports: ['from aiokafka import AIOKafkaProducer'],
-    definitions: 'TOPIC = "items"',
+    definitions: `TOPIC = "items"
+
+
+def connect() -> AIOKafkaProducer:
+    return AIOKafkaProducer(
+        bootstrap_servers=ADDRESS,
+        linger_ms=100,  # collect events, and send them as one batch
+        request_timeout_ms=2000,  # the default is 40 s
+    )`,
     variable: 'producer',
     type: 'AIOKafkaProducer',
-    open: 'AIOKafkaProducer(bootstrap_servers=ADDRESS)',
+    open: 'connect()',
     send: `# Events with the same key go to the same partition, in order.
 await producer.send_and_wait(
     TOPIC, json.dumps(item).encode(), key=item["id"].encode()

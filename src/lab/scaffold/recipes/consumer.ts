@@ -116,6 +116,8 @@ depends_on:
 }
 
 const SWARM = 'swarm.yaml'
+/** A short, busy scenario, so that a random crash is likely to interrupt a request. */
+const NAMES = ['teapot', 'cup', 'saucer', 'kettle', 'spoon', 'jug', 'tray', 'strainer']
 
 /** Tells "Find what breaks" what the two services promise together. */
 function addInvariant(draft: Draft, name: string, url: string, producer: string, source: string): void {
@@ -124,9 +126,10 @@ function addInvariant(draft: Draft, name: string, url: string, producer: string,
     draft.files[SWARM] = `# What "Find what breaks" sends while it injects random faults,
 # and what has to be true once the services have recovered.
 requests:
-  - 'POST ${source} {"name": "teapot"}'
+${NAMES.map((item) => `  - 'POST ${source} {"name": "${item}"}'`).join('\n')}
+for: 2s
 crash: [${JSON.stringify(producer)}]
-recovery: 45s
+recovery: 20s
 `
   }
   if (keysAt(draft.text(SWARM), []).length === 0) return draft.note(`Add this invariant to ${SWARM}:`, invariant)

@@ -1,9 +1,9 @@
 import { serverOf, type LabService } from '../../../contract/lab.ts'
-import { addCheck, type Recipe } from '../connect.ts'
+import { addCheck, noteLines, type Recipe } from '../connect.ts'
 import { Refused, type Draft } from '../draft.ts'
 import { addDependency, addVariable } from '../edit/compose.ts'
 import { PACKAGES, requirePackages } from '../packages.ts'
-import { addModule, importOf, programOf, servicesOf, setUpInEntry } from '../program.ts'
+import { addModule, moduleWith, programOf, servicesOf, setUpInEntry, usesModule } from '../program.ts'
 import { trafficTo } from './traffic.ts'
 
 const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT'
@@ -55,17 +55,18 @@ export function trace(draft: Draft, name: string, jaeger: string): boolean {
     })
   }
   draft.reread()
-  if (/\bset_tracer_provider\(/.test(program.sources)) {
+  const text = tracingModule(/^\s*(import|from) httpx\b/m.test(program.sources))
+  const earlier = moduleWith(draft, program, 'tracing', text)
+  if (earlier !== undefined && usesModule(draft, program, earlier)) return program.isFastApi
+  if (earlier === undefined && /\bset_tracer_provider\(/.test(program.sources)) {
     draft.note(`\`${name}\` sets up tracing itself. Its exporter has to use OTLP over HTTP, at \`${ENDPOINT}\`.`)
     return false
   }
   requirePackages(draft, program, [PACKAGES.otelSdk, PACKAGES.otelExporter, PACKAGES.otelHttpx, PACKAGES.httpx2])
-  const module = addModule(draft, program, 'tracing', tracingModule(/^\s*(import|from) httpx\b/m.test(program.sources)))
+  const module = earlier ?? addModule(draft, program, 'tracing', text)
   if (program.isFastApi) return setUpInEntry(draft, program, module, () => `${module}.set_up()`)
-  draft.note(
-    `\`${name}\` is not a FastAPI service, so Add leaves its code alone. Add these lines to ${program.entry ?? 'its code'}:`,
-    `${importOf(program, module)}\n\n${module}.set_up()\n\n# Around the work that you want to see:\nwith ${module}.tracer.start_as_current_span("work"):\n    ...`,
-  )
+  const span = `# Around the work that you want to see:\nwith ${module}.tracer.start_as_current_span("work"):\n    ...`
+  noteLines(draft, program, module, `${module}.set_up()`, span)
   return false
 }
 

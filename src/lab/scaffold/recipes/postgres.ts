@@ -1,8 +1,9 @@
+import { listed } from '../../problems.ts'
 import { addCheck, awaitingItem, creatingItem, link, noteCall, type Recipe } from '../connect.ts'
 import { freeName, type Draft } from '../draft.ts'
 import { addVolume } from '../edit/compose.ts'
 import { keysAt } from '../edit/yaml.ts'
-import { addStep, ensureHandler, isInMemory, moveToDatabase, postItem } from '../items.ts'
+import { addStep, ensureHandler, isInMemory, moveToDatabase, ownFields, postItem } from '../items.ts'
 import { PACKAGES, requirePackages } from '../packages.ts'
 import { addModule, programOf, setUpInEntry } from '../program.ts'
 import { healthcheck } from '../python-service.ts'
@@ -116,6 +117,9 @@ export const addPostgres: Recipe = (draft, { name, connect }) => {
   const module = addModule(draft, program, 'database', asyncModule(variable, route))
   if (route === '') moveToDatabase(draft, program, handler, module)
   else addStep(draft, program, handler, `${module}.save`, true)
+  const fields = ownFields(draft, handler)
+  if (fields.length > 0)
+    draft.note(`The table has no column for ${listed(fields)} yet. Extend ${tables} and the SQL in ${module}.py.`)
   const isSetUp = setUpInEntry(draft, program, module, (app) => `${app}.include_router(${module}.router)`)
   if (!isSetUp || handler.source === null) return alone
 

@@ -1,9 +1,10 @@
 import { serverOf } from '../../../contract/lab.ts'
-import { addCheck, type Recipe } from '../connect.ts'
+import { addCheck, noteLines, type Recipe } from '../connect.ts'
 import type { Draft } from '../draft.ts'
+import { addDependency } from '../edit/compose.ts'
 import { addItem, fragment, keysAt } from '../edit/yaml.ts'
 import { PACKAGES, requirePackages } from '../packages.ts'
-import { addModule, importOf, programOf, setUpInEntry, type Program } from '../program.ts'
+import { addModule, moduleWith, programOf, setUpInEntry, usesModule, type Program } from '../program.ts'
 import { addGrafana } from './grafana.ts'
 import { trafficTo } from './traffic.ts'
 
@@ -84,20 +85,20 @@ export const scrapeConfigsIn = (draft: Draft, service: string): string[] =>
 /** Gives a service metrics. Returns false if they are not those of the dashboard, or the learner has lines to add. */
 function instrument(draft: Draft, program: Program): boolean {
   const { name } = program.service
-  if (program.sources.replaceAll('\r\n', '\n').includes(METRICS)) return program.isFastApi
-  if (/^\s*(from|import) prometheus_/m.test(program.sources)) {
+  const text = program.isFastApi ? FOR_FASTAPI : FOR_OTHERS
+  const earlier = moduleWith(draft, program, 'metrics', text)
+  if (earlier !== undefined && usesModule(draft, program, earlier)) return program.isFastApi
+  if (earlier === undefined && /^\s*(from|import) prometheus_/m.test(program.sources)) {
     draft.note(
       `\`${name}\` has metrics of its own, so its code stays as it is. Prometheus expects them at \`/metrics\`.`,
     )
     return false
   }
   requirePackages(draft, program, [PACKAGES.prometheus])
-  const module = addModule(draft, program, 'metrics', program.isFastApi ? FOR_FASTAPI : FOR_OTHERS)
+  const module = earlier ?? addModule(draft, program, 'metrics', text)
   if (program.isFastApi) return setUpInEntry(draft, program, module, (app) => `${module}.set_up(${app})`)
-  draft.note(
-    `\`${name}\` is not a FastAPI service, so Add leaves its code alone. Add these lines to ${program.entry ?? 'its code'}:`,
-    `${importOf(program, module)}\n\n${module}.set_up()\n\n# For each request:\n${module}.REQUESTS.labels("GET", "/", 200).inc()`,
-  )
+  const count = `# For each request:\n${module}.REQUESTS.labels("GET", "/", 200).inc()`
+  noteLines(draft, program, module, `${module}.set_up()`, count)
   return false
 }
 
@@ -105,7 +106,7 @@ function instrument(draft: Draft, program: Program): boolean {
 export function measure(draft: Draft, service: string, configs: readonly string[]): boolean {
   const program = programOf(draft, service)
   const isMeasured = instrument(draft, program)
-  const hasOwnPort = programOf(draft, service).sources.includes(`start_http_server(${OWN_PORT})`)
+  const hasOwnPort = !program.isFastApi && programOf(draft, service).sources.includes(`start_http_server(${OWN_PORT})`)
   const port = hasOwnPort ? OWN_PORT : program.url.split(':').at(-1)
   // A service's name leads to its replicas in turn, but each has its own counters.
   const targets =
@@ -119,13 +120,16 @@ export function measure(draft: Draft, service: string, configs: readonly string[
 
 export const addPrometheus: Recipe = (draft, { name, connect }) => {
   const show = draft.beside(`${name}/prometheus.yml`)
-  draft.files[show] = 'global:\n  scrape_interval: 2s\n\nscrape_configs:\n'
+  draft.files[show] = `global:\n  scrape_interval: 2s\n\nscrape_configs:${connect.length === 0 ? ' []' : ''}\n`
   const yaml = `image: prom/prometheus:v3.8.0
 ports:
   - "${draft.freePort(9090)}:9090"
 volumes:
   - ./${name}/prometheus.yml:${CONFIG}`
   draft.addService(name, yaml, connect)
+  // Otherwise its first scrapes would fail.
+  for (const service of connect.filter((one) => draft.service(one).healthcheck !== null))
+    draft.editService(name, (text) => addDependency(text, name, service, 'service_healthy'))
   const [first] = connect.filter((service) => measure(draft, service, [show]))
   draft.reread()
   addGrafana(draft, name)

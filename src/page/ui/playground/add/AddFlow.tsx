@@ -7,6 +7,7 @@ import { AddDialog } from './AddDialog.tsx'
 import { Added } from './Added.tsx'
 import { KINDS } from './kinds.ts'
 import { restartIfRunning } from './restart.ts'
+import styles from './Add.module.css'
 
 export interface AddFlowProps {
   scaffold: Scaffold
@@ -42,9 +43,8 @@ export function AddFlow({ scaffold, kind, onClose }: AddFlowProps) {
     const { lost: left } = workspace.getState()
     if (problem !== '' || left.includes(loss)) return tell(problem || 'Another tab is editing these files.')
     const hadEdits = left.length === lost.length
-    tell(
-      `Removed ${object}.${hadEdits ? ' To get your later edits back, choose “Undo replacing” in the command palette.' : ''}`,
-    )
+    const wayBack = ' To get your later edits back, choose “Undo replacing” in the command palette.'
+    tell(`Removed ${object}.${hadEdits ? wayBack : ''}`)
     void restart()
   }
 
@@ -52,7 +52,7 @@ export function AddFlow({ scaffold, kind, onClose }: AddFlowProps) {
   const latest = additions.findLast(({ loss }) => lost.includes(loss))
   return (
     <>
-      <div role="status">
+      <div role="status" className={styles.outcome}>
         {latest && (
           <Added
             object={latest.object}
