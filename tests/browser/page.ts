@@ -30,10 +30,10 @@ export const chooseLayout = (page: Page, name: 'Write' | 'Watch'): Promise<void>
 /** Python starts slowly while other tests keep the machine busy. */
 export const SLOW = { timeout: 90_000 }
 
-/** Waits until the map shows these services as ready. */
+/** Waits until the map shows these services as ready, or as healthy if they have a health check. */
 export async function servicesReady(page: Page, ...services: string[]): Promise<void> {
   for (const service of services)
-    await page.getByRole('button', { name: new RegExp(`^(Service|Function) ${service}.*ready`) }).waitFor()
+    await page.getByRole('button', { name: new RegExp(`^(Service|Function) ${service}.*\\b(ready|healthy)`) }).waitFor()
 }
 
 /** Moves the cursor to the very start of the file, and types. */
