@@ -27,7 +27,7 @@ export type PackagePrompt =
   | { kind: 'failed'; names: readonly string[]; reason: string }
   | { kind: 'problems'; problems: readonly PackageProblem[] }
 
-export interface PackagesState {
+interface PackagesState {
   /** Null until the files have been read, and if they have never defined a lab. */
   report: PackageReport | null
   prompt: PackagePrompt | null
