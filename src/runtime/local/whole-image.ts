@@ -1,7 +1,6 @@
 import { paced } from '../../lib/decompress.ts'
-import { addressOf } from '../../lib/site-file.ts'
 import type { ImageManifest } from '../../process/image.ts'
-import { download, get } from './assets.ts'
+import { download } from './assets.ts'
 import { unpack } from './unpack.ts'
 
 /** Downloads a site's sandbox image without its optional files, for a host elsewhere. Returns the files by path. */
@@ -12,10 +11,11 @@ export async function downloadImage(base: string, manifest: ImageManifest): Prom
   const single = [...byName]
     .filter(([name]) => !first?.parts.includes(name))
     .map(async ([, file]) => image.set(file.path, new Uint8Array(await (await download(base, file)).arrayBuffer())))
+  // The hash of the packed file covers all its parts.
   const packed =
     first &&
-    get(base + addressOf(first)).then(({ body }) =>
-      unpack(paced(body!), manifest, (name, bytes) => image.set(byName.get(name)!.path, bytes)),
+    download(base, first).then((blob) =>
+      unpack(paced(blob.stream()), manifest, (name, bytes) => image.set(byName.get(name)!.path, bytes)),
     )
   await Promise.all([...single, packed])
   return image

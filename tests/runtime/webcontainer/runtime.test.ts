@@ -92,6 +92,15 @@ it(
   },
 )
 
+it('[W8] a program that is not the one in the list is refused', { timeout: 120_000 }, async () => {
+  const real = fetch
+  vi.stubGlobal('fetch', (url: string, init?: RequestInit) =>
+    url.includes('/host/dist/main.js') ? Promise.resolve(new Response('// another version')) : real(url, init),
+  )
+  onTestFinished(() => void vi.unstubAllGlobals())
+  await expect(host.files()).rejects.toThrow('dist/main.js arrived incomplete or damaged')
+})
+
 it('[W3] the package imports nothing but Node and itself, and depends on nothing', () => {
   const programs = listFiles(path.join(host.folder, 'dist'))
   const imported = programs.flatMap((name) =>

@@ -1,5 +1,6 @@
 import { deleteDB, openDB } from 'idb'
 import { lackingIn } from '../../../runtime/local/browser-support.ts'
+import { describeStorage } from '../../stores/persist/durability.ts'
 import type { StepResult } from '../../stores/self-test.ts'
 import { failed, passed, skipped, type Step } from './step.ts'
 
@@ -30,6 +31,8 @@ export const browserSteps = (base: URL): Step[] => [
 ]
 
 async function testStorage(): Promise<StepResult> {
+  const { risk, title, text } = await describeStorage()
+  if (risk === 'blocked') return failed(`${title} ${text}`, ALLOW_STORAGE)
   const database = await openDB(PROBE, 1, { upgrade: (opened) => void opened.createObjectStore('probe') })
   try {
     await database.put('probe', 'written', 'key')
@@ -38,7 +41,10 @@ async function testStorage(): Promise<StepResult> {
     database.close()
     await deleteDB(PROBE)
   }
-  return passed('Saving works.')
+  return passed(
+    `Saving works. ${title} ${text}`,
+    risk === 'persistent' ? '' : 'Download a backup from the Progress page now and then.',
+  )
 }
 
 async function testServiceWorker(base: URL): Promise<StepResult> {
