@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto'
  */
 
 /** A file's content, a symbolic link or a submodule. */
-export type Item = string | Uint8Array | { link: string } | { submodule: string }
+type Item = string | Uint8Array | { link: string } | { submodule: string }
 export type Commit = Record<string, Item>
 
 const sha1 = (text: string): string => createHash('sha1').update(text).digest('hex')
