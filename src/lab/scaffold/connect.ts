@@ -58,10 +58,7 @@ export const sortedImports = (lines: readonly string[]): string =>
     .sort((a, b) => Number(a.startsWith('from')) - Number(b.startsWith('from')) || (a < b ? -1 : 1))
     .join('\n')
 
-export const LIFESPAN_IMPORTS = [
-  'from collections.abc import AsyncGenerator',
-  'from contextlib import asynccontextmanager',
-]
+const LIFESPAN_IMPORTS = ['from collections.abc import AsyncGenerator', 'from contextlib import asynccontextmanager']
 
 function headOf(client: Client, variable: string, standard: string[], imports: string[]): string {
   return `"""${client.about}"""

@@ -40,7 +40,7 @@ export class Draft {
     this.files = { ...files }
     const found = composeFileIn(files)
     this.composePath = found ?? COMPOSE_FILES[0]!
-    if (hasLab(files)) this.services = this.#read('The project has to run before you can add to it.')
+    if (hasLab(files)) this.services = this.#read('Correct this first:')
     if (found === null) this.files[this.composePath] = defaultComposeFor(files, '')?.compose ?? 'services:\n'
   }
 
