@@ -19,7 +19,7 @@ test('[PG19] [PG20] a planted bug is found, opened, fixed, and then not found', 
   test.setTimeout(600_000)
   const section = await openShop(page)
   await section.getByRole('button', { name: 'Find what breaks' }).click()
-  const failure = section.getByRole('list', { name: 'Failures' }).getByRole('listitem')
+  const failure = section.getByRole('list', { name: 'Failures' }).getByRole('listitem').first()
   await expect(failure.getByRole('heading')).toHaveText('POST /orders got 500 Internal Server Error', SEARCH)
   await expect(page.getByText('orders raised an exception')).toBeVisible(SEARCH)
   await expect(failure).toContainText(/stock.* POST \/orders was sent/)

@@ -1,6 +1,6 @@
 import { Crosshair, RotateCw } from 'lucide-react'
 import type { Finding } from '../../../contract/swarm.ts'
-import { countText } from '../../../views/reducers/units.ts'
+import { countText, withSeconds } from '../../../views/reducers/units.ts'
 import type { BreaksStore, Found } from '../../stores/breaks/state.ts'
 import { Button, Mark } from '../design/index.ts'
 import { TextWithLinks } from '../panels/parts/TextWithLinks.tsx'
@@ -32,7 +32,7 @@ export function FoundItem({ found, isStale, breaks }: { found: Found; isStale: b
   return (
     <div role="listitem" className={styles.found} data-gone={isGone}>
       <h3>
-        <TextWithLinks text={title} />
+        <TextWithLinks text={withSeconds(title)} />
       </h3>
       <p>{story}</p>
       {!isGone && drawn.length > 0 && rule in ADVICE && <p className={styles.soft}>{ADVICE[rule]}</p>}
