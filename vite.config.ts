@@ -12,6 +12,7 @@ import { oneLanguage } from './tools/vite/one-language.ts'
 import { offline } from './tools/vite/offline.ts'
 import { lessonPackages, projectPackages } from './tools/vite/packages.ts'
 import { preloadLesson } from './tools/vite/preload-lesson.ts'
+import { separateZod } from './tools/vite/separate-zod.ts'
 import { sandboxWorker } from './src/cli/browser/sandbox-worker.ts'
 
 /**
@@ -42,6 +43,7 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react(),
     oneLanguage(),
+    separateZod(),
     accessibilityReport(),
     ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),
     projectPackages(),
