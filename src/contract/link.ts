@@ -43,6 +43,8 @@ const projectSchema = z.object({
   lesson: z.optional(lessonIdSchema),
   /** How the project differs from the files that its services had last: by its checks, and by later edits. */
   edits: editsSchema,
+  /** What the sender was looking at. A panel that the page does not have is ignored. */
+  view: z.object({ panel: z.string().check(z.maxLength(40)), isPast: z.boolean() }),
 })
 
 export const runLinkSchema = z.object({

@@ -86,6 +86,7 @@ test('[PG3] [PG4] a newcomer builds a system, breaks it and shares it; a second 
 
     await button(other, 'Fork').click()
     await button(other, 'Rename the project').waitFor()
+    await other.getByText(/^An earlier moment/).waitFor()
     await editorReady(other)
     await expect(region(other, 'Checks')).toContainText('test_kafka.py')
     await expect(region(other, 'Packages')).toContainText('greeter 1.0')

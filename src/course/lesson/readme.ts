@@ -1,6 +1,7 @@
 import createMarkdownIt, { type Token } from 'markdown-it'
-import type { ProseSection } from '../../contract/lesson.ts'
+import type { ProseSection, SavedRequest } from '../../contract/lesson.ts'
 import { PANELS, type PanelId } from '../../contract/panels.ts'
+import { readmeRequest } from '../../contract/readme-request.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
 import { intoSections } from './sections.ts'
 import { useScrollingTables } from './tables.ts'
@@ -25,6 +26,23 @@ export function renderReadme(text: string): ProseSection[] {
   }))
 }
 
+const requestOf = (link: Token): string | undefined =>
+  /^request:([A-Z]+ http:\/\/\S.*)$/.exec(percentDecode(String(link.attrGet('href') ?? '')))?.[1]
+
+/** [PG7] Returns the requests that a README's links send, one for each text of a link. */
+export function requestsIn(text: string): SavedRequest[] {
+  const inline = createMarkdownIt({ html: false })
+    .parse(text, {})
+    .flatMap((token) => token.children ?? [])
+  const requests = new Map<string, SavedRequest>()
+  for (const [i, token] of inline.entries()) {
+    const written = token.type === 'link_open' ? requestOf(token) : undefined
+    const name = inline[i + 1]?.content ?? ''
+    if (written !== undefined && !requests.has(name)) requests.set(name, readmeRequest(name, written))
+  }
+  return [...requests.values()]
+}
+
 /** Removes the first heading, which repeats the folder's name. */
 function withoutTitle(tokens: Token[]): Token[] {
   const isTitle = tokens[0]?.type === 'heading_open' && tokens[0].tag === 'h1'
@@ -34,7 +52,7 @@ function withoutTitle(tokens: Token[]): Token[] {
 function lead(link: Token): void {
   const href = String(link.attrGet('href') ?? '')
   const [, panel, view] = /^panel:(\w+)(?:#(dashboards))?$/.exec(href) ?? []
-  const request = /^request:([A-Z]+ http:\/\/\S.*)$/.exec(percentDecode(href))?.[1]
+  const request = requestOf(link)
   if (PANELS.includes(panel as PanelId)) {
     link.attrSet('href', '#')
     link.attrSet('data-panel', panel!)

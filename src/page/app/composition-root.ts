@@ -135,6 +135,7 @@ export async function compose(platform?: Platform): Promise<AppStores> {
     folders: folderPicker(window, newId),
     folderJournal: localFolderJournal,
     renderReadme: async (text) => (await import('../../course/lesson/readme.ts')).renderReadme(text),
+    requestsInReadme: async (text) => (await import('../../course/lesson/readme.ts')).requestsIn(text),
     settings: localSettings,
     sittings: sittingsOf(owner),
     answers: answersOf(owner),

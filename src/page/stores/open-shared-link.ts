@@ -108,7 +108,9 @@ export async function openShared(
     project: () => ports.projectOf(lesson, { ...files() }),
     async share() {
       const again = await runLinkOf(lesson, run.store.getState(), ui.getState(), ports)
-      return links.writeLink(link.project ? projectLink({ ...link.project, files: all() }, again, links) : again)
+      return links.writeLink(
+        link.project ? projectLink({ ...link.project, files: all() }, again, ui.getState(), links) : again,
+      )
     },
     async dispose() {
       for (const stop of unsubscribe) stop()
@@ -131,7 +133,7 @@ export async function openSharedFolder(
   const readme = textOf(files, 'README.md') ?? ''
   const [prose, origin] = await Promise.all([
     readme === '' ? [] : ports.renderReadme(readme),
-    originOf(link.project?.lesson, loadLesson, ports),
+    originOf({ lesson: link.project?.lesson, files }, loadLesson, ports),
   ])
   return openShared({ ...lessonOfLink(link, files, prose), ...origin.kept }, link, settings, origin.ports, how)
 }

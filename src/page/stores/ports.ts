@@ -79,6 +79,8 @@ export interface StorePorts {
   folderJournal: FolderJournal
   /** Renders a folder's README as safe HTML, in sections. Loaded when first used. */
   renderReadme(text: string): Promise<ProseSection[]>
+  /** Returns the requests that a README's links send. Loaded when first used. */
+  requestsInReadme?(text: string): Promise<Lesson['requests']>
   tabs: TabChannel
   /** The learning platform that has opened the page; undefined if the learner opened it. */
   platform?: PlatformStore | undefined

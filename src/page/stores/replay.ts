@@ -1,4 +1,4 @@
-import type { LabEvent, LinkMoment, RunLink } from './contract.ts'
+import { PANELS, type LabEvent, type LinkMoment, type RunLink } from './contract.ts'
 import type { RunLinks } from './ports.ts'
 import type { RunState, RunStore } from './run-state.ts'
 import type { UiStore } from './ui.ts'
@@ -65,8 +65,9 @@ export function watchReplay(
     } else if (isOver(state, link)) arrive(moment === undefined ? { kind: 'end' } : { kind: 'missing' })
   }
   const show = ({ seq, t }: LabEvent) => {
-    ui.getState().showPanel('events')
-    ui.getState().select(seq, t)
+    const { panel, isPast = true } = link.project?.view ?? {}
+    ui.getState().showPanel(PANELS.find((id) => id === panel) ?? 'events')
+    if (isPast) ui.getState().select(seq, t)
   }
   const compare = async (event: LabEvent, events: readonly LabEvent[]) => {
     const { seq, hash } = moment!

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { renderReadme } from '../../../src/course/lesson/readme.ts'
+import { renderReadme, requestsIn } from '../../../src/course/lesson/readme.ts'
 
 const html = (text: string) =>
   renderReadme(text)
@@ -26,6 +26,19 @@ describe('the README of a folder', () => {
     expect(html('[a](javascript:alert(1)) [b](data:text/html,x)')).not.toContain('<a')
     expect(html('![a picture](http://example.com/x.png "t")')).toBe('<p>[a picture]</p>\n')
     expect(html('```html\n<b>x</b>\n```')).toContain('&lt;b&gt;x&lt;/b&gt;')
+  })
+
+  it('[PG7] offers the requests of its links, each once', () => {
+    const create = '[Create](<request:POST http://api:8001/items {"name": "tea pot"}>)'
+    expect(requestsIn(`${create}, [docs](https://example.com), and again: ${create}`)).toEqual([
+      {
+        name: 'Create',
+        method: 'POST',
+        url: 'http://api:8001/items',
+        body: '{"name": "tea pot"}',
+        headers: [['content-type', 'application/json']],
+      },
+    ])
   })
 
   it('leads out of the page, or into the editor', () => {

@@ -34,7 +34,10 @@ export function lessonOfLink({ project, moment }: RunLink, files: ProjectFiles, 
   return groundOfLink({
     ...lesson,
     part: { ...lesson.part, title: project === undefined ? 'Somebody’s folder' : 'Shared project' },
-    summary: 'Send it requests, inject faults and read its code. To edit it, fork it.',
+    summary:
+      moment === undefined
+        ? 'Send it requests, inject faults and read its code. To edit it, fork it.'
+        : 'A replay of what its sender did. Fork it to carry on from there, and to edit the code.',
     ...(project !== undefined && moment !== undefined ? { layout: 'watch' } : {}),
     prose,
   })

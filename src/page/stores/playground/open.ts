@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import { contextFolder } from '../affected-services.ts'
+import { showRecording } from '../breaks/show-recording.ts'
 import { checksIn, labFileIn, servicesIn, textsOf, type Lesson, type RunLink } from '../contract.ts'
 import { groundOfLink, lessonOf } from '../folder/lesson.ts'
 import type { LessonStores } from '../lesson-stores.ts'
@@ -11,6 +12,7 @@ import type { SettingsStore } from '../settings.ts'
 import { runLinkOf } from '../share-link.ts'
 import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createWorkspace } from '../workspace.ts'
+import { takeRunOf } from './forked-run.ts'
 import { draftIdOf } from './ids.ts'
 import { originOf, type LoadLesson } from './origin.ts'
 import { projectLink } from './project-link.ts'
@@ -27,14 +29,21 @@ interface Playground {
   ports: StorePorts
 }
 
-/** Opens a project of the playground and starts its lab. It is saved like the work on a lesson whose files are the project's first ones. */
+/**
+ * Opens a project of the playground and starts its lab. It is saved like the work on a lesson whose files are the
+ * project's first ones.
+ */
 export async function openProject(id: string, playground: Playground): Promise<LessonStores> {
   const { projects, settings } = playground
   const storage = await playground.ports.projects()
   const project = await storage.read(id)
   if (project === null) throw new Error(NOT_HERE)
   const { files: start, ...about } = project
-  const origin = await originOf(project.lesson, playground.loadLesson, playground.ports)
+  const origin = await originOf(
+    (await projects.read(id).catch(() => null)) ?? project,
+    playground.loadLesson,
+    playground.ports,
+  )
   const ports = { ...origin.ports, drafts: storage.drafts }
   const { lab } = await ports.readLab(servicesIn(start))
   const lesson: Lesson = {
@@ -54,9 +63,12 @@ export async function openProject(id: string, playground: Playground): Promise<L
   const card = createStore<ProjectCard>()(() => about)
   const share = async (run: RunLink | { seed: number }) => {
     const links = await ports.links()
-    return links.writeLink(projectLink({ ...card.getState(), files: workspace.getState().files }, run, links))
+    const now = { ...card.getState(), files: workspace.getState().files }
+    return links.writeLink(projectLink(now, run, own.ui.getState(), links))
   }
-  const starts = labFileIn(files()) !== undefined
+  const forked = takeRunOf(id)
+  const starts = forked === undefined && labFileIn(files()) !== undefined
+  if (forked !== undefined) void showRecording(forked.recording, forked.request, own.run, own.ui)
   const packages = openPackages({ workspace, run: own.run.store, files, starts }, ports)
 
   return {

@@ -1,5 +1,6 @@
-import type { Lesson } from '../contract.ts'
+import { textOf, type Lesson } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
+import type { NewProject } from './types.ts'
 
 export type LoadLesson = (id: string) => Promise<Lesson>
 
@@ -11,20 +12,26 @@ interface Origin {
 
 /**
  * [PG2] Returns what a project keeps of the lesson that it was copied from: the outside world that its services call,
- * the saved requests and faults, and the seeds of its checks.
+ * the saved requests and faults, and the seeds of its checks. Any other project's saved requests are those of its README.
  */
-export async function originOf(lessonId: string | undefined, load: LoadLesson, ports: StorePorts): Promise<Origin> {
-  if (lessonId === undefined) return { kept: {}, ports }
+export async function originOf(
+  { lesson: lessonId, files }: Pick<NewProject, 'lesson' | 'files'>,
+  load: LoadLesson,
+  ports: StorePorts,
+): Promise<Origin> {
   // The course may have dropped the lesson since. The project still opens, as any other does.
-  const lesson = await load(lessonId).catch(() => null)
-  if (lesson === null) return { kept: {}, ports }
+  const lesson = lessonId === undefined ? null : await load(lessonId).catch(() => null)
+  if (lesson === null) {
+    const requests = await ports.requestsInReadme?.(textOf(files, 'README.md') ?? '')
+    return { kept: { requests: requests ?? [] }, ports }
+  }
   const { requests, faults, seeds, open } = lesson
   return {
     kept: { requests, faults, seeds, open },
     ports: {
       ...ports,
-      loadWorld: () => ports.loadWorld(lessonId),
-      projectOf: (project, files) => ports.projectOf({ ...project, id: lessonId }, files),
+      loadWorld: () => ports.loadWorld(lesson.id),
+      projectOf: (project, files) => ports.projectOf({ ...project, id: lesson.id }, files),
     },
   }
 }

@@ -3,6 +3,7 @@ import { applyEdits, editsOf } from '../files.ts'
 import { filesAfter } from '../past-run.ts'
 import type { RunLinks } from '../ports.ts'
 import { FOLDER_LINK } from '../reserved-lesson-ids.ts'
+import type { UiState } from '../ui.ts'
 import type { NewProject } from './types.ts'
 
 /**
@@ -12,6 +13,7 @@ import type { NewProject } from './types.ts'
 export function projectLink(
   { name, lesson, files }: NewProject,
   run: RunLink | { seed: number },
+  { panel, cursor }: Pick<UiState, 'panel' | 'cursor'>,
   links: Pick<RunLinks, 'digestOf' | 'sandbox'>,
 ): RunLink {
   const link: RunLink =
@@ -27,7 +29,8 @@ export function projectLink(
           until: 0,
         }
   const known: Files = filesAfter(applyEdits({}, link.edits), link.commands)
-  return { ...link, project: { name, ...(lesson === undefined ? {} : { lesson }), edits: editsOf(known, files) } }
+  const view = { panel, isPast: cursor !== null }
+  return { ...link, project: { name, ...(lesson === undefined ? {} : { lesson }), edits: editsOf(known, files), view } }
 }
 
 /** Whether a link holds a run to replay, and not only a project. */

@@ -39,6 +39,9 @@ export function destinations({ cards }: Pick<AppStores, 'cards'>, goTo: PageActi
     ...(cards.some(({ daily }) => daily) ? [to('today', 'Incident of the day', '/today')] : []),
     to('playground', 'Playground', '/playground'),
     to('progress', 'Your progress', '/progress'),
+    to('certificate', 'Your certificate', '/certificate'),
+    to('verify', 'Verify a certificate', '/verify'),
+    to('self-test', 'Test this browser', '/self-test'),
     to('glossary', 'Glossary', '/glossary'),
     ...groupByPart(cards).map(({ id, order, title }) => to(`part:${id}`, `Part ${order}: ${title}`, `/part/${id}`)),
     ...cards

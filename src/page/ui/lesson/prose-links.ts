@@ -1,3 +1,4 @@
+import { readmeRequest } from '../../../contract/readme-request.ts'
 import { countOf, PANELS, pastMoment, type LessonStores, type PanelId } from '../../stores/index.ts'
 import { goToHeading } from '../course/headings.ts'
 import { tell, toast } from '../design/index.ts'
@@ -67,15 +68,15 @@ function sendSaved(name: string, { lesson, run, ui }: LessonStores): void {
 
 /** Sends a request that a README spells out as `METHOD URL JSON`, but only to one of the lab's own services. */
 function sendWritten(name: string, written: string, { run, ui }: LessonStores): void {
-  const [method = '', url = '', ...rest] = written.split(' ')
+  const request = readmeRequest(name, written)
+  const { url } = request
   const host = URL.canParse(url) ? new URL(url).hostname : url
   const { lab } = run.getState()
   if (lab === null) return toast('The lab is not ready, so nothing was sent.')
   if (!lab.services.some((service) => service.name.toLowerCase() === host))
     return toast(`This project has no service “${host}”.`, 'failed')
-  const body = rest.join(' ')
   ui.getState().showPanel('requests')
-  sendWhenUp({ run, ui }, { name, method, url, body, headers: body ? [['content-type', 'application/json']] : [] })
+  sendWhenUp({ run, ui }, request)
 }
 
 /** Injects a saved fault, or clears it if it is active. The link shows which of the two it will do. */

@@ -2,7 +2,7 @@ import { GitFork } from 'lucide-react'
 import { lazy, Suspense, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
-import { FOLDER_LINK, useLesson, useLessonStores, type Arrival, type Shared } from '../../stores/index.ts'
+import { FOLDER_LINK, useLesson, useLessonStores, useRun, type Arrival, type Shared } from '../../stores/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
 import { useCommand } from '../commands/LessonCommands.tsx'
 import { Button, classes, Mark, toast, type Meaning } from '../design/index.ts'
@@ -24,6 +24,8 @@ function Banner({ shared }: { shared: Shared }) {
   const state = useStore(shared.store)
   const { id } = useLesson()
   const isOfFolder = id === FOLDER_LINK
+  // As while the page asks whether to install the project's packages.
+  const isWaiting = useRun((run) => run.runId === '')
   const command = useCommand()
   const [, navigate] = useLocation()
   const [asked, setAsked] = useState<number | null>(null)
@@ -47,7 +49,7 @@ function Banner({ shared }: { shared: Shared }) {
       {meaning !== null && <Mark meaning={meaning} size={10} />}
       <div className={styles.words} role="status">
         <strong>You are looking at a shared {state.link.project === undefined ? 'run' : 'project'}.</strong>{' '}
-        {arrivalText(state, clockText)}{' '}
+        {isWaiting ? 'It has not started yet.' : arrivalText(state, clockText)}{' '}
         <span className={styles.soft}>
           {isOfFolder ? 'Fork it to keep a copy that you can edit.' : 'Your own work on this lesson is unchanged.'}
         </span>

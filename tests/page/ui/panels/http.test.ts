@@ -12,7 +12,13 @@ import {
 import { callLines } from '../../../../src/page/ui/panels/http/Calls.tsx'
 import { summariseBurst } from '../../../../src/page/ui/panels/http/burst.ts'
 import { asSaved, burstOf, requestOfEvent, targetOf } from '../../../../src/page/ui/panels/http/shown-request.ts'
-import { headersText, parseHeaders, urlProblem, withContentType } from '../../../../src/page/ui/panels/http/headers.ts'
+import {
+  encodedUrl,
+  headersText,
+  parseHeaders,
+  urlProblem,
+  withContentType,
+} from '../../../../src/page/ui/panels/http/headers.ts'
 import { outcomeOf, sentRequests } from '../../../../src/page/ui/panels/http/history.ts'
 import { pretty } from '../../../../src/page/ui/panels/http/pretty.ts'
 import { whyRefused } from '../../../../src/page/ui/panels/http/why-refused.ts'
@@ -41,6 +47,12 @@ describe('headers', () => {
     expect(parseHeaders('accept: */*\n\nbad line').problem).toContain('Line 3')
     expect(parseHeaders('na me: x').problem).toContain('Line 1')
   })
+})
+
+it('encodes a typed address only where it has to', () => {
+  expect(encodedUrl(' http://api:8001/slug?text=Hello Wörld%21 ')).toBe(
+    'http://api:8001/slug?text=Hello%20W%C3%B6rld%21',
+  )
 })
 
 describe('urlProblem', () => {

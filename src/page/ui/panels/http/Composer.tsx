@@ -4,7 +4,7 @@ import type { SavedRequest } from '../../../../contract/lesson.ts'
 import { Button, classes, Kbd } from '../../design/index.ts'
 import { Field, fieldStyles } from '../parts/fields.tsx'
 import { BodyField } from './BodyField.tsx'
-import { headersText, parseHeaders, urlProblem, withContentType } from './headers.ts'
+import { encodedUrl, headersText, parseHeaders, urlProblem, withContentType } from './headers.ts'
 import styles from './HttpPanel.module.css'
 
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS']
@@ -44,7 +44,8 @@ export function Composer({
     const parsed = parseHeaders(headers)
     const wrong = urlProblem(url) || parsed.problem
     setProblem(wrong)
-    if (wrong === '') onSend({ ...saved, method, url, headers: withContentType(parsed.headers, body), body, times })
+    if (wrong === '')
+      onSend({ ...saved, method, url: encodedUrl(url), headers: withContentType(parsed.headers, body), body, times })
   }
   return (
     <form

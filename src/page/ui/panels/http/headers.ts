@@ -29,6 +29,13 @@ export function urlProblem(url: string): string {
   return parsed.protocol === 'http:' ? '' : 'Services in the lab speak http://, not ' + parsed.protocol + '//.'
 }
 
+/** Encodes spaces and letters outside ASCII, as a browser's address bar does. Everything else is sent as typed. */
+export const encodedUrl = (url: string): string =>
+  url
+    .trim()
+    .toWellFormed()
+    .replaceAll(/[^!-~]+/g, encodeURIComponent)
+
 /**
  * A body that looks like JSON is sent as JSON, unless a header gives its type. Otherwise FastAPI would read it as text.
  */

@@ -152,13 +152,15 @@ export function VirtualList<T>({
   }, [firstInView.current, lastInView, view > 0])
 
   const onScroll = () => {
-    const { scrollTop, scrollHeight, clientHeight } = scroller.current!
+    // A list that has just been hidden has no element, but may still get the event.
+    if (scroller.current === null) return
+    const { scrollTop, scrollHeight, clientHeight } = scroller.current
     const left = scrollHeight - scrollTop - clientHeight
     // Only scrolling up leaves the end, because a list that grows, shrinks or is resized scrolls by itself.
     const goneUp = scrollTop < top.current - 1 && left > 1
     const hasLeftAnchor = isAnchored && Math.abs(scrollTop - top.current) > 1
     top.current = scrollTop
-    if (recycled > 0) startScrolling(scroller.current!)
+    if (recycled > 0) startScrolling(scroller.current)
     flushSync(() => {
       if (goneUp || hasLeftAnchor) setPinned(false)
       else if (left < NEAR_PX && !isAnchored) setPinned(true)
