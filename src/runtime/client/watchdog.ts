@@ -5,7 +5,7 @@ const EVERY = 1000
  * Loops in Python are detected much earlier by counting (docs/decisions/0004), so this can be patient with a busy
  * machine.
  */
-const MISSES = 8
+const MISSES = 15
 
 /**
  * Watches an engine that has work. It counts missed pings, not elapsed time. So after a page was throttled or a laptop
