@@ -26,8 +26,11 @@ const groups = (
     ['main', /page[\\/]app[\\/]main\.tsx$/],
     ['lesson', /page[\\/]ui[\\/]pages[\\/]LessonPage\.tsx$/],
     ['monaco', /monaco-editor[\\/]esm[\\/]vs[\\/]editor[\\/]editor\.api\.js$/],
+    // The first panels share these with later ones, so each would be a tiny file of its own.
+    ['reducers', /views[\\/]reducers[\\/](describe|exchanges|request-lanes|status|timeline|topology)\.ts$/],
+    ['icons', /lucide-react.*[\\/](circle-dashed|link-2|plus|send|skip-forward|square-function)\.m?js$/],
   ] as const
-).map(([name, test], i) => ({ name, test, priority: 5 - i }))
+).map(([name, test], i, all) => ({ name, test, priority: all.length - i }))
 
 function testProjects(): TestProjectConfiguration[] {
   const files = testFiles().filter((file) => runnerOf(file) === 'node')
