@@ -36,6 +36,8 @@ for (const [colorScheme, surface] of [
     await expect(find).toBeVisible()
     expect(await ground(find)).toBe(surface)
     await page.keyboard.press('Escape')
+    // The click may have left the cursor in a comment, which has no suggestions.
+    await page.keyboard.press('ControlOrMeta+End')
     await page.keyboard.press('Control+Space')
     const list = page.locator('.suggest-widget.visible')
     await expect(list.getByRole('option').first()).toBeVisible()

@@ -94,7 +94,7 @@ describe('[L3] a link to a run', () => {
     ).join('')
     const random = Buffer.from(deflateSync(strToU8(noise))).toString('base64')
     expect(() => writeLink({ ...LINK, edits: { 'a.py': random } })).toThrow(LinkError)
-    expect(() => writeLink({ ...LINK, edits: { 'a.py': random } })).toThrow(/32,000 at most/)
+    expect(() => writeLink({ ...LINK, edits: { 'a.py': random } })).toThrow(/the limit is 32,000/)
   })
 
   it.each([

@@ -65,6 +65,9 @@ it(
   '[W8] [W10] a site without PostgreSQL says so, and the host still wants its token',
   { timeout: 120_000 },
   async () => {
+    // A page keeps the first manifest that it gets from a site, so this one needs a site of its own.
+    const site = await packHost()
+    onTestFinished(() => site.remove())
     const real = fetch
     vi.stubGlobal('fetch', async (url: string, init?: RequestInit) => {
       if (url.includes('/optional/')) return new Response('', { status: 404 })
@@ -77,6 +80,7 @@ it(
     })
     let address = ''
     const runtime = runtimeOn(createDouble(), {
+      hostFiles: site.files,
       line: (url, token) => socketLine(`${(address = url.replace('http', 'ws'))}/?token=${token}`),
     })
     onTestFinished(() => {
