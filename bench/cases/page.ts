@@ -7,6 +7,8 @@ import type { Bench } from '../kit/bench.ts'
 import { rounded } from '../kit/line.ts'
 
 const BUDGET_KB = 250
+/** A page has loaded once it has asked for no script for this long. */
+const QUIET_MS = 1500
 const SCRIPT = /\/assets\/[^?]*\.m?js$/
 /** The lazy chunks of the editor, by the names that the build gives them. */
 const EDITOR = /\/(monaco|editor)[.-][^/]*\.js$/
@@ -63,9 +65,10 @@ async function visit(browser: Browser, url: string, hasEditor: boolean): Promise
     if (SCRIPT.test(request.url())) asked.push(request)
   })
   const editor = hasEditor ? page.waitForResponse((response) => EDITOR.test(response.url())) : null
-  await page.goto(url, { waitUntil: 'networkidle' })
+  await page.goto(url)
   await editor
-  await page.waitForLoadState('networkidle')
+  // Playwright's "networkidle" may never come once the sandbox's frame is there.
+  for (let seen = -1; seen < asked.length; await page.waitForTimeout(QUIET_MS)) seen = asked.length
   const lessons = await page
     .locator('a[href*="lesson/"]')
     .evaluateAll((found) => found.map((one) => (one as HTMLAnchorElement).href))
