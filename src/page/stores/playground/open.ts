@@ -2,6 +2,7 @@ import { createStore } from 'zustand/vanilla'
 import { contextFolder } from '../affected-services.ts'
 import { showRecording } from '../breaks/show-recording.ts'
 import { checksIn, labFileIn, servicesIn, textsOf, type Lesson, type RunLink } from '../contract.ts'
+import { applyEdits } from '../files.ts'
 import { groundOfLink, lessonOf } from '../folder/lesson.ts'
 import type { LessonStores } from '../lesson-stores.ts'
 import { openOwnRun } from '../own-run.ts'
@@ -39,11 +40,9 @@ export async function openProject(id: string, playground: Playground): Promise<L
   const project = await storage.read(id)
   if (project === null) throw new Error(NOT_HERE)
   const { files: start, ...about } = project
-  const origin = await originOf(
-    (await projects.read(id).catch(() => null)) ?? project,
-    playground.loadLesson,
-    playground.ports,
-  )
+  const { draft, stored, problem } = await loadDraft(draftIdOf(id), { ...playground.ports, drafts: storage.drafts })
+  const current = { ...about, files: applyEdits(start, draft?.edits ?? {}) }
+  const origin = await originOf(current, playground.loadLesson, playground.ports)
   const ports = { ...origin.ports, drafts: storage.drafts }
   const { lab } = await ports.readLab(servicesIn(start))
   const lesson: Lesson = {
@@ -52,7 +51,6 @@ export async function openProject(id: string, playground: Playground): Promise<L
     id: draftIdOf(project.id),
     part: { id: 'playground', title: 'Playground', order: 0 },
   }
-  const { draft, stored, problem } = await loadDraft(lesson.id, ports)
   const workspace = createWorkspace(lesson, draft)
   if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
   const from = { stored, restored: draft !== stored, tab: ports.newId() }
