@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { withoutTypes } from '../strip-types.ts'
+import { withoutTypes } from '../../course/lesson/strip-types.ts'
 
 const VIEW = 'view.ts'
 const THEME = `document.documentElement.dataset.theme = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light'`

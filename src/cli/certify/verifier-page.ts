@@ -1,5 +1,5 @@
 import type { TrustedIssuer } from '../../course/certify/check-badge.ts'
-import { withoutTypes } from '../strip-types.ts'
+import { withoutTypes } from '../../course/lesson/strip-types.ts'
 import { safe } from '../../course/certify/html-page.ts'
 import { htmlPage, sourceOf } from './html.ts'
 import type { Branding, IssuerSettings } from './issuer-settings.ts'

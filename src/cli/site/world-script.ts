@@ -1,4 +1,4 @@
-import { withoutTypes } from '../strip-types.ts'
+import { withoutTypes } from '../../course/lesson/strip-types.ts'
 import { UsageError } from '../errors.ts'
 
 const IMPORT = /^import\s+(?:\{(?<names>[^}]*)\}|\*\s*as\s+(?<all>\w+))\s*from\s*(['"])(?<from>[^'"]+)\3;?/gm

@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
+import { withoutTypes } from './strip-types.ts'
 
 const KIT = new URL('./world-kit.ts', import.meta.url).href
 /**
@@ -6,6 +8,8 @@ const KIT = new URL('./world-kit.ts', import.meta.url).href
  * folder.
  */
 const NAMES = /^(faultline\/world|msw)$|\/src\/lesson\/world\.ts$/
+/** Node refuses to strip the types of these, and the built-in lessons of the installed package are among them. */
+const INSTALLED_TYPESCRIPT = /^file:.*\/node_modules\/.*\.ts(\?|$)/
 
 const worlds = new Set<string>()
 /** When each file was saved at its first import. */
@@ -25,6 +29,10 @@ export function provideWorldKit(file: string, saved: number): string {
           ? { url: KIT, shortCircuit: true }
           : next(name, context)
       },
+      load: (url, context, next) =>
+        INSTALLED_TYPESCRIPT.test(url)
+          ? { format: 'module', source: withoutTypes(readFileSync(new URL(url), 'utf8')), shortCircuit: true }
+          : next(url, context),
     })
   }
   if (!first.has(file)) first.set(file, saved)
