@@ -1,7 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { sha256, writeAtomic } from '../src/cli/system/files.ts'
-import { CACHE } from '../src/cli/system/paths.ts'
+import { sha256, sha256File, writeAtomic } from '../src/cli/system/files.ts'
+import { sourcesOf } from '../src/cli/system/imports.ts'
+import { CACHE, ROOT } from '../src/cli/system/paths.ts'
 import { Progress } from '../src/cli/system/step-progress.ts'
 
 /**
@@ -16,6 +17,10 @@ export interface Step {
   outputs: string[]
   run(progress: Progress): Promise<void> | void
 }
+
+/** For a step's inputs: the hashes of a script, and of all that it imports or starts. */
+export const hashSources = (script: string): string[] =>
+  sourcesOf(ROOT, [script]).map((file) => sha256File(path.join(ROOT, file)))
 
 const STAMPS = path.join(CACHE, 'steps')
 

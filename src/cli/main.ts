@@ -7,6 +7,12 @@ const { makeProgram } = await import('./program.ts')
 /** The `faultline` command. Learner code never runs in this process; see sandbox/. */
 async function main(argv: string[]): Promise<void> {
   try {
+    // Commander would need the version in advance, and in a checkout it takes reading the sources.
+    if (argv[0] === '--version' || argv[0] === '-V') {
+      const { faultlineVersion } = await import('./versions.ts')
+      process.stdout.write(`${await faultlineVersion()}\n`)
+      return
+    }
     await makeProgram((code) => {
       process.exitCode = code
     }).parseAsync(argv, { from: 'user' })

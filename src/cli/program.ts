@@ -14,6 +14,7 @@ export function makeProgram(done: Done): Command {
     .description(
       'Runs and tests Python microservices in a simulated network, in virtual time.\nA project is a folder with a compose.yaml (or a SAM template.yaml) and its services; a lesson is a folder with a lesson.md (docs/teaching/AUTHORING.md).',
     )
+    .option('-V, --version', 'show the version, with a digest of the sources that can change a grade')
     .helpOption('-h, --help', 'show this help')
     .addHelpText('after', ending('all'))
     .enablePositionalOptions()

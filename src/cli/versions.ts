@@ -5,36 +5,17 @@ import { fileURLToPath } from 'node:url'
 import { BUILT_IN_LESSONS, readCourse } from '../course/lesson/course.ts'
 import { PREFIX } from '../course/lesson/names.ts'
 import { listFiles } from './system/files.ts'
+import { sourcesOf } from './system/imports.ts'
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url))
 
-/** The sources that can change a grade or a log. The page's own code and the other commands cannot. */
-const GRADING_SOURCES = [
-  'python/faultline',
-  'python/requirements.lock',
-  'sandbox-templates',
-  'tools/sandbox',
-  ...[
-    'checks',
-    'cli/archive',
-    'cli/editions',
-    'cli/grade',
-    'cli/packages',
-    'cli/sandbox',
-    'contract',
-    'course/lesson',
-    'course/sitting',
-    'kernel',
-    'lab',
-    'lib',
-    'process',
-    'protocols',
-    'runtime/engine',
-    'servers',
-    'views/cost',
-    'views/reducers',
-  ].map((folder) => `src/${folder}`),
-]
+const command = (name: string): string => `src/cli/commands/${name}.ts`
+
+/** The programs that grade, and the page's sandbox. Whatever they import or start can change a grade or a log. */
+const GRADERS = [command('grade'), command('autograde'), 'src/runtime/local/worker.ts']
+/** What the sandbox image and the lessons' labs are made from. */
+const SANDBOX = ['python', 'sandbox-templates', 'tools/sandbox']
+const OUTSIDE_SANDBOX = /^python\/(authoring\/|native\/|pyproject\.toml$)/
 
 /** Files that tools, editors and operating systems leave behind. */
 const LITTER = new RegExp(
@@ -51,28 +32,32 @@ interface Manifest {
 
 const manifest = (): Manifest => JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as Manifest
 
+/** Lists the files of a checkout that can change a grade. */
+export function gradingSources(): string[] {
+  const ofSandbox = SANDBOX.flatMap((folder) => filesAt(ROOT, folder)).map(({ name }) => name)
+  return sourcesOf(ROOT, [...GRADERS, ...ofSandbox.filter((name) => !OUTSIDE_SANDBOX.test(name))])
+}
+
+const digestOfSources = (names: string[]): string =>
+  digestOf(
+    names.map((name) => ({ name, file: path.join(ROOT, name) })),
+    manifest().devDependencies,
+  )
+
 let known: string | undefined
 
 /** A digest of everything in Faultline that can change a grade. */
-export function sourceDigest(): string {
-  const { sourceDigest: packaged, devDependencies } = manifest()
-  return (known ??=
-    packaged ??
-    digestOf(
-      GRADING_SOURCES.flatMap((name) => filesAt(ROOT, name)),
-      devDependencies,
-    ))
-}
-
-/** What `faultline check` depends on, besides GRADING_SOURCES. */
-const CHECKING_SOURCES = ['src/cli/check', 'src/cli/service-log.ts', 'src/runtime/client']
-
-/** [G25] Changes with everything in Faultline that can change a result of `faultline check`. */
-export const checkingVersion = (): string =>
-  `${manifest().version}+${sourceDigest()}+${digestOf(CHECKING_SOURCES.flatMap((name) => filesAt(ROOT, name)))}`
+export const sourceDigest = (): string => (known ??= manifest().sourceDigest ?? digestOfSources(gradingSources()))
 
 /** [Z9] Such as "0.1.0+3fa9c1d2". It is the same from the sources, from their bundle and in the installed package. */
 export const faultlineVersion = async (): Promise<string> => `${manifest().version}+${sourceDigest()}`
+
+/** [G25] Changes with everything in Faultline that can change a result of `faultline check`. */
+export async function checkingVersion(): Promise<string> {
+  const isInstalled = manifest().sourceDigest !== undefined
+  const ofCommand = isInstalled ? digestOf(filesAt(ROOT, 'dist')) : digestOfSources(sourcesOf(ROOT, [command('check')]))
+  return `${await faultlineVersion()}+${ofCommand}`
+}
 
 /**
  * [Z9] Such as "7be04a19": a digest of a course's lessons, the built-in ones that it has chosen, and its own

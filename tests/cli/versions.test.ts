@@ -2,8 +2,11 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { courseVersion, faultlineVersion } from '../../src/cli/versions.ts'
+import { courseVersion, faultlineVersion, gradingSources } from '../../src/cli/versions.ts'
 import { writeAtomic } from '../../src/cli/system/files.ts'
+import { sourcesOf } from '../../src/cli/system/imports.ts'
+import { CACHE, ROOT } from '../../src/cli/system/paths.ts'
+import { faultline } from './faultline.ts'
 
 const temp = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-versions-'))
 afterAll(() => fs.rmSync(temp, { recursive: true, force: true }))
@@ -24,6 +27,36 @@ function courseOf(files: Record<string, string>): string {
 describe('versions', () => {
   it('[Z9] Faultline has the version of its package and a digest', async () => {
     expect(await faultlineVersion()).toMatch(/^\d+\.\d+\.\d+\+[0-9a-f]{8}$/)
+  })
+
+  it.each(['--version', '-V'])('[Z9] faultline %s prints it', async (option) => {
+    expect(await faultline(temp, option)).toEqual({ code: 0, stdout: `${await faultlineVersion()}\n`, stderr: '' })
+  })
+
+  it('[Z9] the digest covers what the graders import, start or build on, but not the page or the school', () => {
+    const sources = gradingSources()
+    expect(sources).toEqual(
+      expect.arrayContaining([
+        'src/shell/execute.ts',
+        'src/servers/kubernetes/control-plane.ts',
+        'src/cli/sandbox/guest.ts',
+        'src/cli/run-request.ts',
+        'src/cli/packages/best_files.py',
+        'python/faultline/plugin.py',
+        'python/requirements.lock',
+        'sandbox-templates/fastapi-pair/compose.yaml',
+      ]),
+    )
+    expect(sources.filter((name) => /^(src\/(page\/ui|cli\/school|cli\/check)|python\/native)\//.test(name))).toEqual(
+      [],
+    )
+  })
+
+  it('[Z9] following the imports finds every module that the bundler puts into the command', () => {
+    const bundled = JSON.parse(fs.readFileSync(path.join(CACHE, 'command/sources.json'), 'utf8')) as string[]
+    const found = new Set(sourcesOf(ROOT, ['src/cli/main.ts', 'src/cli/bundled/places.ts']))
+    expect(bundled.length).toBeGreaterThan(1000)
+    expect(bundled.filter((name) => name.startsWith('src/') && !found.has(name))).toEqual([])
   })
 
   it('[Z9] a course has one version, whichever of its folders is named', async () => {

@@ -1,23 +1,18 @@
 import path from 'node:path'
 import type { Rolldown } from 'vite'
-import { hashFolder, sha256File, writeAtomic } from '../../src/cli/system/files.ts'
+import { sha256File, writeAtomic } from '../../src/cli/system/files.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { CONTROL_PLANE_FILE } from '../../src/process/image.ts'
-import type { Step } from '../steps.ts'
+import { hashSources, type Step } from '../steps.ts'
 import { OPTIONAL } from './manifest.ts'
 
-/** src/servers/kubernetes and all that it may import. */
-const SOURCES = ['servers/kubernetes', 'lab', 'shell', 'protocols', 'contract', 'lib']
 const OUTPUT = path.join(OPTIONAL, CONTROL_PLANE_FILE)
 
 /** Bundles Kubernetes for the page's sandbox, whose worker is one script that every lab downloads. */
 export function clusterStep(): Step {
   return {
     name: 'Kubernetes',
-    inputs: [
-      ...SOURCES.map((folder) => hashFolder(path.join(ROOT, 'src', folder))),
-      ...['package-lock.json', 'tools/sandbox/cluster-step.ts'].map((file) => sha256File(path.join(ROOT, file))),
-    ],
+    inputs: [...hashSources('tools/sandbox/cluster-step.ts'), sha256File(path.join(ROOT, 'package-lock.json'))],
     outputs: [OUTPUT],
     async run() {
       // Imported here because Vite is slow to load, and most set-ups have nothing to do.

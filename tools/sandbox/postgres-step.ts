@@ -8,10 +8,10 @@ import { Disk } from '../../src/servers/postgres/disk.ts'
 import { FILES, PROGRAM } from '../../src/servers/postgres/image.ts'
 import { compileProgram } from '../../src/servers/postgres/program.ts'
 import { DATA, PostgresServer } from '../../src/servers/postgres/server.ts'
-import { sha256, sha256File, writeAtomic } from '../../src/cli/system/files.ts'
+import { sha256, writeAtomic } from '../../src/cli/system/files.ts'
 import { fetchNpmArchive, fetchNpmPackage, filesIn } from '../../src/cli/system/npm-package.ts'
-import { CACHE, ROOT } from '../../src/cli/system/paths.ts'
-import type { Step } from '../steps.ts'
+import { CACHE } from '../../src/cli/system/paths.ts'
+import { hashSources, type Step } from '../steps.ts'
 import { OPTIONAL } from './manifest.ts'
 import { changeProgram } from './postgres-program.ts'
 
@@ -61,17 +61,9 @@ interface PGlite {
 }
 
 export function postgresStep(): Step {
-  const own = [
-    'tools/sandbox/postgres-step.ts',
-    'tools/sandbox/postgres-program.ts',
-    'src/servers/postgres/server.ts',
-    'src/servers/postgres/backend.ts',
-    'src/servers/postgres/memory.ts',
-    'src/servers/postgres/archive.ts',
-  ]
   return {
     name: 'PostgreSQL',
-    inputs: [PACKAGE.integrity, PGVECTOR.integrity, ...own.map((file) => sha256File(path.join(ROOT, file)))],
+    inputs: [PACKAGE.integrity, PGVECTOR.integrity, ...hashSources('tools/sandbox/postgres-step.ts')],
     outputs: [PROGRAM, FILES].map((name) => path.join(OPTIONAL, name)),
     async run(progress) {
       const folder = path.join(CACHE, 'pglite')

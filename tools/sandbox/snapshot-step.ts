@@ -4,7 +4,7 @@ import path from 'node:path'
 import { DATABASE_FILE, MORE_FILE, optionalPath, SERVICE_FILE } from '../../src/process/image.ts'
 import { hashFolder, megabytes, sha256File } from '../../src/cli/system/files.ts'
 import { IMAGE, ROOT } from '../../src/cli/system/paths.ts'
-import type { Step } from '../steps.ts'
+import { hashSources, type Step } from '../steps.ts'
 import { PARTS, SNAPSHOT } from './manifest.ts'
 
 const MAKER = path.join(ROOT, 'tools/sandbox/snapshot-program.ts')
@@ -18,10 +18,9 @@ export function snapshotStep(): Step {
     name: 'Memory snapshot',
     inputs: [
       process.version,
-      sha256File(MAKER),
+      ...hashSources('tools/sandbox/snapshot-step.ts'),
       ...PARTS.map((part) => sha256File(path.join(IMAGE, part))),
       hashFolder(path.join(IMAGE, 'libs')),
-      hashFolder(path.join(ROOT, 'src/process')),
     ],
     outputs,
     async run(progress) {

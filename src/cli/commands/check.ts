@@ -37,7 +37,7 @@ export async function checkCommand(paths: string[], options: CheckCommand): Prom
   const workers = new Workers(options.jobs ?? Math.min(MAX_JOBS, availableParallelism()))
   const release = onInterrupt(() => workers.dispose())
   const started = performance.now()
-  const results = resultCache(RESULTS, checkingVersion(), { reuse: options.cache !== false })
+  const results = resultCache(RESULTS, await checkingVersion(), { reuse: options.cache !== false })
   const reports = await checkAll(places, { ...options, results }, workers).finally(() => {
     release()
     workers.dispose()
