@@ -1,0 +1,146 @@
+import { createPrivateKey, hash, sign } from 'node:crypto'
+import fs from 'node:fs'
+import path from 'node:path'
+import { pipeline } from 'node:stream/promises'
+import { createBrotliDecompress } from 'node:zlib'
+import { unpackTar } from 'modern-tar/fs'
+import { pino } from 'pino'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { settleAll } from '../../src/cli/school/exams/end.ts'
+import { createApp } from '../../src/cli/school/http/app.ts'
+import { embeddedIn } from '../../src/cli/school/ops/data-folder.ts'
+import { claimCourse, courseDigest } from '../../src/cli/school/ops/served-course.ts'
+import { ROUTES } from '../../src/cli/school/routes.ts'
+import { openSchool, readSchoolCourse } from '../../src/cli/school/school.ts'
+import { startGrading } from '../../src/cli/school/submissions/grading.ts'
+import type { TimedCommand } from '../../src/contract/commands.ts'
+import type { Dealt, News } from '../../src/contract/school-exams.ts'
+import type { IssuedBadge } from '../../src/contract/school-teach.ts'
+import type { LessonStanding, SignedIn } from '../../src/contract/school.ts'
+import { checkBadge, type TrustedIssuer } from '../../src/course/certify/check-badge.ts'
+import { tokenIn } from '../../src/course/certify/extract-token.ts'
+import { SECOND } from '../../src/lib/time.ts'
+import { faultline, folder } from '../cli/faultline.ts'
+import { TestSchool, type Person } from '../cli/school/fixture.ts'
+import { released, releasedJson } from './released/files.ts'
+
+const PATIENCE_MS = 180_000
+vi.setConfig({ testTimeout: PATIENCE_MS, hookTimeout: PATIENCE_MS })
+
+/** In base64. */
+type Passkey = Record<'id' | 'userHandle' | 'privateKey', string>
+
+const people = releasedJson<Record<'owner' | 'one' | 'two', Person & { recoveryCode: string; passkey: Passkey }>>(
+  'school/test-only-credentials.json',
+)
+const { origin, stoppedAt, inClass, gradebook, exam, responses } = releasedJson<{
+  origin: string
+  stoppedAt: number
+  inClass: string
+  gradebook: string
+  exam: { lesson: string; address: string; dealt: Omit<Dealt, 'silent'>; secondRepair: TimedCommand }
+  responses: { who: keyof typeof people; address: string; body: object }[]
+}>('school/expected.json')
+
+const unpack = (data: string): Promise<void> =>
+  pipeline(fs.createReadStream(released('school/data.tar.br')), createBrotliDecompress(), unpackTar(data))
+
+async function restore(data: string): Promise<void> {
+  const { code, stderr } = await faultline('.', 'restore', released('school/school.backup'), '--data', data)
+  expect(code, stderr).toBe(0)
+}
+
+/** What a browser sends when its user signs in (WebAuthn, section 6.3.3). */
+function assertionOf(passkey: Passkey, challenge: string): object {
+  const bytes = (base64: string): Buffer => Buffer.from(base64, 'base64')
+  const sha256 = (data: string | Buffer): Buffer => hash('sha256', data, 'buffer')
+  const [userPresent, counter] = [1, [0, 0, 1, 0]]
+  const authenticatorData = Buffer.from([...sha256(new URL(origin).hostname), userPresent, ...counter])
+  const clientDataJSON = Buffer.from(JSON.stringify({ type: 'webauthn.get', challenge, origin }))
+  const key = createPrivateKey({ key: bytes(passkey.privateKey), format: 'der', type: 'pkcs8' })
+  const signature = sign(null, Buffer.concat([authenticatorData, sha256(clientDataJSON)]), key)
+  const parts = Object.entries({ authenticatorData, clientDataJSON, signature, userHandle: bytes(passkey.userHandle) })
+  const id = bytes(passkey.id).toString('base64url')
+  const response = Object.fromEntries(parts.map(([name, part]) => [name, part.toString('base64url')]))
+  return { id, rawId: id, type: 'public-key', response }
+}
+
+describe.each([
+  ['data folder', unpack],
+  ['backup', restore],
+])('a school from the %s of release 0.1.0', (_source, fill) => {
+  const test = new TestSchool()
+  let made: ReturnType<typeof folder>
+
+  // These are the steps of `faultline serve`, whose clock a test cannot set.
+  beforeAll(async () => {
+    made = folder(releasedJson('course.json'))
+    const data = path.join(made.dir, 'data')
+    await fill(data)
+    const course = await readSchoolCourse(made.dir)
+    test.time = stoppedAt + 60_000
+    const log = pino({ level: 'error' })
+    test.school = await openSchool({ folder: embeddedIn(data) }, { course, log, now: () => test.time })
+    test.app = createApp(test.school, origin, ROUTES)
+    await claimCourse(test.school.db, courseDigest(course), true)
+    await settleAll(test.school)
+  })
+  afterAll(async () => {
+    await test.school?.close()
+    made.remove()
+  })
+
+  it('has the same people, rules, work and grades', async () => {
+    for (const { who, address, body } of responses)
+      expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(body)
+    // The heading has the title of a built-in lesson, which may change.
+    const rowsOf = (csv: string): string[] => csv.split('\n').slice(1)
+    const exported = await test.send(people.owner, 'GET', `${inClass}/gradebook.csv`)
+    expect(rowsOf(await exported.text())).toEqual(rowsOf(gradebook))
+  })
+
+  it('lets everybody in with their passkey, and with a recovery code', async () => {
+    for (const { id, passkey, recoveryCode } of Object.values(people)) {
+      const { challenge } = await test.json<{ challenge: string }>(null, 'POST', '/api/sessions/options')
+      const sessions = [
+        await test.json<SignedIn>(null, 'POST', '/api/sessions', { credential: assertionOf(passkey, challenge) }),
+        await test.json<SignedIn>(null, 'POST', '/api/sessions/recovery', { code: recoveryCode }),
+      ]
+      expect(sessions.map(({ account }) => account.id)).toEqual([id, id])
+    }
+  })
+
+  it('vouches for the certificate that it has signed', async () => {
+    const [issued] = await test.json<IssuedBadge[]>(people.one, 'GET', '/api/account/badges')
+    const picture = await test.send(null, 'GET', new URL(issued!.links!.badge, origin).pathname)
+    const issuer = await test.json<TrustedIssuer>(null, 'GET', '/certificates/issuer.json')
+    expect(await checkBadge(tokenIn(await picture.bytes())!, [issuer], new Date(test.time))).toMatchObject({
+      problems: [],
+      badge: { learner: 'Learner One' },
+    })
+  })
+
+  it('continues the running exam, and grades the repairs from before and after the upgrade', async () => {
+    const device = 'first'
+    expect(await test.json(people.one, 'PUT', `${exam.address}/device`, { device })).toMatchObject(exam.dealt)
+    const news: News = {
+      device,
+      from: exam.dealt.commands.length,
+      commands: [exam.secondRepair],
+      now: exam.secondRepair.t + 10 * SECOND,
+      goal: 0,
+      paused: 0,
+      report: exam.dealt.report,
+      isHandedIn: true,
+    }
+    expect(await test.json(people.one, 'POST', `${exam.address}/news`, news)).toMatchObject({ isOver: true })
+
+    onTestFinished(await startGrading(test.school, { jobs: 1, seconds: 300 }))
+    const graded = async () =>
+      (await test.json<LessonStanding[]>(people.one, 'GET', `${inClass}/standings`)).find(
+        ({ lesson, points }) => lesson === exam.lesson && points !== null,
+      )
+    const standing = await vi.waitUntil(graded, { timeout: PATIENCE_MS, interval: 500 })
+    expect(standing).toMatchObject({ points: 14, pointsMax: 14, attempts: 1 })
+  })
+})
