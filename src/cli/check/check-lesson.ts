@@ -25,6 +25,8 @@ import type { Workers } from './workers.ts'
 export interface CheckOptions {
   seeds?: number[]
   mutant?: string
+  /** Check only the solution. */
+  solution?: boolean
   only?: string
   /** Run each mutant on a single seed, taking turns. The starter and the solution still run on all. */
   quick?: boolean
@@ -99,7 +101,7 @@ export async function checkLesson(
     report.variants.push(variant)
     onVariant(variant)
   }
-  const whole = options.mutant === undefined && options.only === undefined
+  const whole = options.mutant === undefined && options.only === undefined && !options.solution
   const ok = report.variants.every((variant) => variant.ok)
   const starter =
     whole && !lesson.guards && !lesson.sitting ? report.variants.find(({ kind }) => kind === 'starter') : undefined

@@ -43,6 +43,7 @@ interface Candidate {
 
 interface Choice {
   mutant?: string
+  solution?: boolean
   seeds?: number[]
   fix?: boolean
   results?: Cache
@@ -64,7 +65,8 @@ export async function checkSitting(
   const course = loaded.chosenBy ?? dir
   const note = options.fix ? await archiveEditions(course, [loaded.lesson]) : await archiveNote(course, loaded.lesson)
   if (note !== '') sayOnce(note)
-  return candidatesOf(loaded, options).map((candidate) =>
+  const candidates = candidatesOf(loaded, options).filter(({ kind }) => !options.solution || kind === 'solution')
+  return candidates.map((candidate) =>
     workers.run((runtime) => {
       const { plan, commands } = candidate
       return judge(candidate, async () => {

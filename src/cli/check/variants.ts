@@ -25,10 +25,12 @@ export interface Variant {
 
 interface VariantChoice {
   mutant?: string
+  solution?: boolean
 }
 
-/** Returns the starter, the solution and each mutant of a lesson; or only the requested mutant. */
-export function variantsOf(dir: string, { lesson, mutants }: LoadedLesson, { mutant }: VariantChoice): Variant[] {
+/** Returns the starter, the solution and each mutant of a lesson; or only the requested one. */
+export function variantsOf(dir: string, { lesson, mutants }: LoadedLesson, choice: VariantChoice): Variant[] {
+  const { mutant } = choice
   const known = mutants.map((m) => m.name)
   if (mutant !== undefined && !known.includes(mutant)) {
     throw new UsageError(`${lesson.id} has no mutant "${mutant}". It has: ${known.join(', ') || 'none'}`)
@@ -47,6 +49,7 @@ export function variantsOf(dir: string, { lesson, mutants }: LoadedLesson, { mut
   ]
   return all
     .filter((plan) => mutant === undefined || plan.name === mutant)
+    .filter((plan) => !choice.solution || plan.kind === 'solution')
     .map((plan) => variantOf(dir, starterOf(lesson), plan))
 }
 

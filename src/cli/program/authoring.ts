@@ -19,6 +19,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .option(...JSON_OPTION)
     .option('--seeds <list>', "use these seeds instead of the lesson's, such as 1,2,3", asSeeds)
     .option('--mutant <name>', 'check only this mutant')
+    .addOption(new Option('--solution', 'check only the solution').conflicts('mutant'))
     .option('--quick', 'check each mutant on one seed instead of all')
     .option('--learner', 'show what a learner with the starter reads')
     .option(
