@@ -3,10 +3,9 @@ import os from 'node:os'
 import path from 'node:path'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import type { Browser, BrowserContext } from '@playwright/test'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import type { Browser, BrowserContext, Page } from '@playwright/test'
+import { MAIN } from '../cli/faultline.ts'
 import { LAPTOP } from './page.ts'
-import { expect, type Page } from './test.ts'
 
 export interface RunningSchool {
   origin: string
@@ -29,17 +28,10 @@ export async function startSchool(
     fs.mkdirSync(path.dirname(path.join(root, name)), { recursive: true })
     fs.writeFileSync(path.join(root, name), text)
   }
-  const command = [path.join(ROOT, 'src/cli/main.ts'), 'serve', '.', '--data', 'data', '--port', '0', '--jobs', '1']
+  const command = [MAIN, 'serve', '.', '--data', 'data', '--port', '0', '--jobs', '1']
   const child = spawn(process.execPath, [...command, ...flags], { cwd: root, stdio: ['ignore', 'ignore', 'pipe'] })
   const ended = once(child, 'exit')
-  const ownerLink = await new Promise<string>((resolve, reject) => {
-    let said = ''
-    child.stderr.on('data', (text: Buffer) => {
-      const link = /(http\S+\/join\/\S+)\n/.exec((said += text.toString()))?.[1]
-      if (link !== undefined) resolve(link)
-    })
-    void ended.then(() => reject(new Error(said)))
-  })
+  const ownerLink = await ownerLinkOf(child.stderr, ended)
   return {
     origin: new URL(ownerLink).origin,
     ownerLink,
@@ -51,6 +43,17 @@ export async function startSchool(
     },
   }
 }
+
+/** Waits until a new school has printed the link with which its owner joins. */
+export const ownerLinkOf = (stderr: NodeJS.ReadableStream, ended: Promise<unknown>): Promise<string> =>
+  new Promise((resolve, reject) => {
+    let said = ''
+    stderr.on('data', (text: Buffer) => {
+      const link = /(http\S+\/join\/\S+)\n/.exec((said += text.toString()))?.[1]
+      if (link !== undefined) resolve(link)
+    })
+    void ended.then(() => reject(new Error(said)))
+  })
 
 /** A browser of its own, with an authenticator that accepts every prompt. */
 export async function newDevice(browser: Browser): Promise<Page> {
@@ -77,7 +80,7 @@ export async function join(page: Page, link: string, name: string): Promise<stri
   await page.getByRole('button', { name: 'Create my account' }).click()
   const codes = (await page.locator('main pre').innerText()).split('\n')
   await page.getByRole('button', { name: 'I have saved them' }).click()
-  await expect(page.getByRole('heading', { name, level: 1 })).toBeVisible()
+  await page.getByRole('heading', { name, level: 1 }).waitFor()
   return codes
 }
 

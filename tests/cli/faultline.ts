@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-const MAIN = fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url))
+/** `npm test` names the bundle, which users run. A test that is run by itself cannot know whether that is up to date. */
+export const MAIN = process.env['TEST_COMMAND'] ?? fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url))
 
 /** The progress of a slow start depends on the machine, and is not part of the result. */
 const SLOW_START = /^Starting \d+ services?: .*\n/gm

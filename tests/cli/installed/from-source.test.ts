@@ -7,6 +7,7 @@ import { listFiles } from '../../../src/cli/system/files.ts'
 import { CACHE, IMAGE, ROOT, WHEELS } from '../../../src/cli/system/paths.ts'
 import { sourceDigest } from '../../../src/cli/versions.ts'
 import type { ImageManifest } from '../../../src/process/image.ts'
+import { followReadme, installAsInReadme } from './readme.ts'
 import { commitAll, install, shellWith, teachCourse } from './user.ts'
 
 const temp = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-from-source-'))
@@ -14,7 +15,7 @@ afterAll(() => fs.rmSync(temp, { recursive: true, force: true }))
 
 const isOfTestRun = (name: string): boolean => /^(npm_|NODE_ENV$|NODE_COMPILE_CACHE$|VITEST)/.test(name)
 /** The machine's own Node and npm, with nothing of this checkout on the path. They reuse set-up's downloads. */
-const run = shellWith({
+const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !isOfTestRun(name))),
   PATH: process.env['PATH']!.split(path.delimiter)
     .filter((folder) => !folder.startsWith(ROOT + path.sep))
@@ -27,7 +28,8 @@ const run = shellWith({
   npm_config_allow_git: 'all',
   PIP_NO_INDEX: '1',
   PIP_FIND_LINKS: WHEELS,
-})
+}
+const run = shellWith(env)
 const npmVersion = Number.parseInt(run(temp, 'npm', '--version').stdout, 10)
 
 /**
@@ -50,6 +52,8 @@ function imageFiles(manifest: string): unknown[] {
 }
 
 describe("the address of Faultline's repository", () => {
+  const folder = path.join(temp, 'built')
+
   it('[G28] installs the package, and nothing else but Node', { timeout: 1_000_000 }, () => {
     const repository = path.join(temp, 'repository')
     const address = repositoryOf(repository, [], () => {
@@ -58,7 +62,7 @@ describe("the address of Faultline's repository", () => {
       fs.symlinkSync(path.join(CACHE, 'compiled'), path.join(repository, '.cache', 'compiled'))
       fs.rmSync(path.join(repository, '.gitignore'))
     })
-    const folder = install(run, path.join(temp, 'built'), address)
+    installAsInReadme(env, folder, address)
     const modules = path.join(folder, 'node_modules')
     expect(fs.readdirSync(modules).filter((name) => !/^(\.|node-)/.test(name))).toEqual(['faultline'])
     expect(fs.existsSync(path.join(modules, 'faultline', 'node_modules'))).toBe(false)
@@ -66,6 +70,10 @@ describe("the address of Faultline's repository", () => {
       sourceDigest: sourceDigest(),
     })
 
+    // A site's compressed files take minutes to make. They are kept by content, so the checkout's will do.
+    for (const place of [path.join(CACHE, 'compressed'), path.join(temp, 'cache/faultline')])
+      fs.mkdirSync(place, { recursive: true })
+    fs.symlinkSync(path.join(CACHE, 'compressed'), path.join(temp, 'cache/faultline/compressed'))
     teachCourse(run, folder, '--local')
 
     // The same sandbox gives the same event logs, wherever it was built.
@@ -73,6 +81,8 @@ describe("the address of Faultline's repository", () => {
     const manifest = listFiles(unpacked).find((name) => name.endsWith('public/sandbox/manifest.json'))!
     expect(imageFiles(path.join(unpacked, manifest))).toEqual(imageFiles(path.join(IMAGE, 'manifest.json')))
   })
+
+  followReadme(env, folder)
 })
 
 describe('where the package is not built', () => {

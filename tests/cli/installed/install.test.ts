@@ -11,6 +11,7 @@ import { commitPackage } from '../../../tools/package/branch.ts'
 import { makePackage } from '../../../tools/package/make.ts'
 import { SchoolProcess } from '../../../tools/school/process.ts'
 import { wheel } from '../wheels.ts'
+import { followReadme, installAsInReadme } from './readme.ts'
 import { commitAll, install, shellWith, teachCourse } from './user.ts'
 
 const temp = mkdtempSync(path.join(tmpdir(), 'faultline-install-'))
@@ -30,14 +31,18 @@ const env: NodeJS.ProcessEnv = {
 
 const run = shellWith(env)
 
+/** The real package's archives, at levels that take seconds instead of minutes. */
+async function packQuickly(): Promise<string> {
+  const parts = { page: await buildPageForAnyCourse(), compression: { xz: 0, zstd: 1 } }
+  return pack(await makePackage(path.join(temp, 'whole'), parts), temp)
+}
+
 describe('the package file', () => {
-  let folder = ''
+  const folder = path.join(temp, 'from-package')
 
   beforeAll(async () => {
-    // The real package's archives, at levels that take seconds instead of minutes.
-    const parts = { page: await buildPageForAnyCourse(), compression: { xz: 0, zstd: 1 } }
-    const file = pack(await makePackage(path.join(temp, 'whole'), parts), temp)
-    folder = install(run, path.join(temp, 'from-package'), file)
+    // `npm run release` names the file that it is about to release.
+    installAsInReadme(env, folder, process.env['TEST_PACKAGE'] ?? (await packQuickly()))
   }, 600_000)
 
   it('[G27] unpacks nothing for its help', () => {
@@ -51,6 +56,8 @@ describe('the package file', () => {
     expect(existsSync(path.join(folder, 'course/site/sandbox/first.xz'))).toBe(true)
     expect(listFiles(path.join(temp, 'cache')).filter((name) => name.endsWith('.xz'))).toEqual([])
   })
+
+  followReadme(env, folder)
 
   it('[D10] has the course, which no command changes', { timeout: 240_000 }, () => {
     const faultline = (cwd: string, ...args: string[]) => run(path.join(folder, cwd), 'npx', 'faultline', ...args)
