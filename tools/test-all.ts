@@ -1,57 +1,45 @@
-import { build } from './build.ts'
+import { messageOf } from '../src/lib/error-message.ts'
+import { plural } from '../src/lib/plural.ts'
 import { readArguments } from './testing/arguments.ts'
-import { readChange } from './testing/change.ts'
-import { add, type Counts } from './testing/counts.ts'
-import { inOrder } from './testing/order.ts'
-import { filesOf } from './testing/places.ts'
-import { runQuick, section } from './testing/quick.ts'
-import { clearReports, runFiles, tellEnd } from './testing/run.ts'
-import { SUITES } from './testing/suites.ts'
+import { DURATIONS, expectedSeconds, saveDurations } from './testing/durations.ts'
+import { Inputs } from './testing/inputs.ts'
+import { allJobs } from './testing/jobs.ts'
+import { planRun } from './testing/plan.ts'
+import { Records } from './testing/records.ts'
+import { conclude, runJobs } from './testing/run.ts'
+import { minutesText } from './testing/slowest.ts'
 
-/**
- * `npm run test:all`: runs the quick tests, then the thorough suites, starting with those that the newest change can
- * affect. With `--minutes N`, no suite starts after that time, and the remaining ones are listed. `npm run test:all --
- * NAME` runs one suite.
- */
-
-/** A suite takes a few minutes. On a slow and busy machine it may take several times as long. */
-const SUITE_MINUTES = 25
-
-const began = Number(process.env['TEST_BEGAN'] ?? Date.now())
-const minutesGone = (): number => (Date.now() - began) / 60_000
-
-async function runSuites(names: string[], minutes: number): Promise<{ counts: Counts; left: string[] }> {
-  const suites = inOrder(SUITES, readChange()).filter(({ name }) => names.length === 0 || names.includes(name))
-  let counts: Counts = { passed: 0, failed: 0 }
-  for (const [i, suite] of suites.entries()) {
-    for (const batch of suite.batches ?? [undefined]) {
-      if (minutesGone() >= minutes) return { counts, left: suites.slice(i).map(({ name }) => name) }
-      const name = batch === undefined ? suite.name : `${suite.name}-${batch}`
-      counts = add(counts, await section(name, () => runFiles(name, filesOf(suite), SUITE_MINUTES, batch)))
-    }
+/** `npm run test:all`: the complete run, or a part of it. docs/contributing/TESTING.md describes the options. */
+async function main(): Promise<void> {
+  const began = Number(process.env['TEST_BEGAN'] ?? Date.now())
+  const options = readArguments(process.argv.slice(2))
+  const records = new Records()
+  if (options.saveDurations) {
+    saveDurations(allJobs(), (job) => (records.read(job)?.failed === 0 ? records.read(job)?.seconds : undefined))
+    console.log(`${DURATIONS} now has the durations of the jobs that have passed on this machine.`)
+    return
   }
-  return { counts, left: [] }
+  const inputs = new Inputs()
+  const { wanted, due } = planRun(allJobs(), options, { inputs, records, day: Math.floor(began / 86_400_000) })
+  if (options.list) {
+    for (const job of wanted)
+      console.log(`${job.name} (${job.tier}, ${expectedSeconds(job)} s): ${records.status(job, inputs.digestOf(job))}`)
+    return
+  }
+  const done = wanted.length - due.length
+  console.log(`${plural(due.length, 'job')} to run${done > 0 ? `; ${done} already done with the same inputs` : ''}.`)
+  if (due.length === 0) return
+  const deadline = began + options.minutes * 60_000
+  const { outcomes, left } = await runJobs(due, { inputs, records, workers: options.workers, deadline })
+  if (left.length > 0) {
+    const suites = [...new Set(left.map(({ suite }) => suite))].join(', ')
+    console.log(`\nThere was no time for ${plural(left.length, 'job')} of these suites, which come next: ${suites}.`)
+  }
+  console.log(`\nThe run took ${minutesText((Date.now() - began) / 1000)}.`)
+  conclude(outcomes)
 }
 
-try {
-  const { names, minutes } = readArguments(process.argv.slice(2), SUITES)
-  clearReports()
-  const quick =
-    names.length === 0
-      ? await runQuick()
-      : await section('build', async () => {
-          await build()
-          return { passed: 0, failed: 0 }
-        })
-  const { counts, left } = await runSuites(names, minutes)
-  const all = add(quick, counts)
-  if (left.length > 0)
-    console.log(
-      `\nNot run, for ${minutes} minutes were over: ${left.join(', ')}.\nTo run them: npm run test:all -- ${left.join(' ')}`,
-    )
-  tellEnd(all)
-  process.exitCode = all.failed === 0 ? 0 : 1
-} catch (error) {
-  console.error(error instanceof Error ? error.message : String(error))
+await main().catch((error: unknown) => {
+  console.error(messageOf(error))
   process.exitCode = 2
-}
+})

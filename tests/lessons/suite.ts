@@ -10,7 +10,8 @@ export function isAsItSays(lesson: string, ...options: string[]): void {
     `${lesson} is as it says: starter, solution and each mutant, ${options.length > 0 ? options.join(' ') : 'on every seed'}`,
     { timeout: 1_400_000 },
     async () => {
-      const { code, stdout, stderr } = await faultline(ROOT, 'check', lesson, ...options)
+      // The other cores have jobs of their own, and a second sandbox would repeat the first one's warm-up.
+      const { code, stdout, stderr } = await faultline(ROOT, 'check', lesson, '--jobs=1', ...options)
       expect(stderr).toBe('')
       expect(stdout.split('\n').filter((line) => line.includes('\u2717'))).toEqual([])
       expect(code, stdout).toBe(0)

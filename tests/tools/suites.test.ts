@@ -2,25 +2,26 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { readArguments } from '../../tools/testing/arguments.ts'
-import { before } from '../../tools/testing/change.ts'
 import { failuresIn } from '../../tools/testing/failures.ts'
 import { sharingAProcess } from '../../tools/testing/isolation.ts'
-import { inOrder, isAffected } from '../../tools/testing/order.ts'
-import { filesOf, matches, quickFiles, runnerOf, suiteOf, testFiles } from '../../tools/testing/places.ts'
+import { allJobs, named } from '../../tools/testing/jobs.ts'
+import { filesOf, matches, runnerOf, suiteOf, testFiles } from '../../tools/testing/places.ts'
 import { durationText, slowest, slowestText } from '../../tools/testing/slowest.ts'
-import { QUICK, SUITES, type Suite } from '../../tools/testing/suites.ts'
+import { QUICK, SUITES } from '../../tools/testing/suites.ts'
 
 describe('the test files of the tree', () => {
   it('are each run by somebody: the quick run or one suite', () => {
     expect(testFiles().filter((file) => runnerOf(file) === null)).toEqual([])
-    const run = [...quickFiles('node'), ...quickFiles('browser'), ...SUITES.flatMap(filesOf)]
+    const run = allJobs()
+      .filter(({ runner, batch }) => runner !== 'tools' && batch?.own === batch?.all[0])
+      .flatMap(({ files }) => files)
     expect(run.toSorted()).toEqual(testFiles())
   })
 
   it('are there, where the table names them', () => {
     const files = testFiles()
-    const named = [...QUICK, ...SUITES.flatMap((suite) => suite.files)]
-    expect(named.filter((pattern) => !files.some((file) => matches(pattern, file)))).toEqual([])
+    const patterns = [...QUICK, ...SUITES.flatMap((suite) => suite.files)]
+    expect(patterns.filter((pattern) => !files.some((file) => matches(pattern, file)))).toEqual([])
     expect(SUITES.filter((suite) => filesOf(suite).length === 0)).toEqual([])
   })
 
@@ -35,40 +36,6 @@ describe('the test files of the tree', () => {
   })
 })
 
-describe('the order of the suites', () => {
-  const suites: Suite[] = ['a', 'b', 'c', 'd', 'e'].map((name) => ({
-    name,
-    files: [`tests/${name}.test.ts`],
-    dependsOn: [`src/${name}`],
-  }))
-  const names = (commit: string, files: string[] | null) => inOrder(suites, { commit, files }).map(({ name }) => name)
-
-  it('begins with what the change can affect', () => {
-    expect(names('1', ['README.md', 'src/d/x.ts', 'tests/b.test.ts']).slice(0, 2).toSorted()).toEqual(['b', 'd'])
-    expect(isAffected(suites[0]!, ['src/another/a.ts', 'src/ab/x.ts'])).toBe(false)
-    expect(isAffected(suites[0]!, null)).toBe(true)
-  })
-
-  it('changes with the commit, so that each gets its turn', () => {
-    expect(names('1', [])).toEqual(names('1', []))
-    const first = new Set(Array.from({ length: 40 }, (_, i) => names(`commit ${i}`, [])[0]))
-    expect([...first].toSorted()).toEqual(['a', 'b', 'c', 'd', 'e'])
-  })
-})
-
-describe('the change', () => {
-  const hours = (...ages: number[]) => ages.map((age, i) => ({ id: `commit ${i}`, at: 1_000_000 - age * 3600 }))
-
-  it('is all that landed since a pause that is longer than a working day has', () => {
-    expect(before(hours(0, 1, 1, 5.5, 12, 13))).toBe('commit 4')
-    expect(before(hours(0, 30))).toBe('commit 1')
-  })
-
-  it('is everything where the history ends before such a pause', () => {
-    expect([before(hours(0, 1)), before(hours(0)), before([])]).toEqual([null, null, null])
-  })
-})
-
 describe('npm run test:all', () => {
   const [one, two] = SUITES.map(({ name }) => name)
 
@@ -78,15 +45,20 @@ describe('npm run test:all', () => {
     ['--minutes 60', ['60'], 'true'],
     ['--minutes=60', [], '60'],
   ])('understands %s', (_how, args, ofNpm) => {
-    expect(readArguments(args, SUITES, ofNpm)).toEqual({ minutes: 60, names: [] })
-    expect(readArguments([...args, one!, two!], SUITES, ofNpm)).toEqual({ minutes: 60, names: [one, two] })
+    expect(readArguments(args, { npm_config_minutes: ofNpm })).toEqual({ minutes: 60, names: [] })
+    expect(readArguments([...args, one!, two!], { npm_config_minutes: ofNpm })).toEqual({
+      minutes: 60,
+      names: [one, two],
+    })
   })
 
   it('runs all without a limit, and refuses what it does not know', () => {
-    expect(readArguments([], SUITES, undefined)).toEqual({ minutes: Infinity, names: [] })
-    expect(() => readArguments(['nothing'], SUITES, undefined)).toThrow('There is no suite nothing. The suites: ')
-    expect(() => readArguments(['--minutes', 'ten'], SUITES, undefined)).toThrow('--minutes ten: give a number')
-    expect(() => readArguments([], SUITES, 'true')).toThrow('give a number')
+    expect(readArguments([], {})).toEqual({ minutes: Infinity, names: [] })
+    expect(() => named(allJobs(), ['nothing'])).toThrow('There is no suite nothing. The suites: ')
+    expect(() => readArguments(['--minutes', 'ten'], {})).toThrow('--minutes ten: give a number')
+    expect(() => readArguments([], { npm_config_minutes: 'true' })).toThrow('give a number')
+    for (const shard of ['0/2', '3/2', '2']) expect(() => readArguments(['--shard', shard], {})).toThrow('--shard 2/6')
+    expect(() => readArguments([], { npm_config_shard: '1/2' })).toThrow('npm run test:all -- --shard')
   })
 })
 

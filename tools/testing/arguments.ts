@@ -1,33 +1,59 @@
 import { parseArgs } from 'node:util'
-import type { Suite } from './suites.ts'
 
 export interface Wanted {
-  /** No suite starts after this many minutes. */
+  /** The time limit for rotating jobs. */
   minutes: number
-  /** The suites to run; if empty, the quick tests and then all suites. */
+  /** The suites or jobs to run; if empty, all. */
   names: string[]
+  /** `index` counts from 1. */
+  shard?: { index: number; count: number }
+  workers?: number
+  /** Also run what has passed with the same inputs. */
+  again?: boolean
+  list?: boolean
+  saveDurations?: boolean
 }
+
+const OPTIONS = {
+  minutes: { type: 'string' },
+  shard: { type: 'string' },
+  workers: { type: 'string' },
+  again: { type: 'boolean' },
+  list: { type: 'boolean' },
+  'save-durations': { type: 'boolean' },
+} as const
 
 const isNumber = (text: string): boolean => /^\d+(\.\d+)?$/.test(text)
 
+function readShard(text: string): Wanted['shard'] {
+  const [, index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? []
+  if (index < 1 || index > count) throw new Error(`--shard ${text}: for the second of six shards, write --shard 2/6`)
+  return { index, count }
+}
+
 /**
- * Parses `npm run test:all -- [--minutes N] [SUITE...]`. If the user puts `--minutes` before the `--`, npm reads it as
- * its own option: `--minutes=60` becomes npm_config_minutes=60, while `--minutes 60` becomes npm_config_minutes=true
- * with 60 among the names.
+ * Parses the arguments of `npm run test:all`. If the user puts an option before the `--`, npm reads it as its own:
+ * `--minutes=60` becomes npm_config_minutes=60, while `--minutes 60` becomes npm_config_minutes=true with 60 among the
+ * names.
  */
-export function readArguments(
-  args: string[],
-  suites: readonly Suite[],
-  ofNpm = process.env['npm_config_minutes'],
-): Wanted {
-  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { minutes: { type: 'string' } } })
+export function readArguments(args: string[], env: NodeJS.ProcessEnv = process.env): Wanted {
+  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
+  const lost = Object.keys(OPTIONS).find((name) => name !== 'minutes' && env[`npm_config_${name.replace('-', '_')}`])
+  if (lost) throw new Error(`npm has taken --${lost} for itself. Write: npm run test:all -- --${lost}`)
+  const ofNpm = env['npm_config_minutes']
   const apart = ofNpm === 'true' && values.minutes === undefined
-  const names = apart ? positionals.filter((name) => !isNumber(name)) : positionals
   const minutes = values.minutes ?? (apart ? (positionals.find(isNumber) ?? '') : ofNpm)
   if (minutes !== undefined && !isNumber(minutes))
     throw new Error(`--minutes ${minutes}: give a number, as in npm run test:all -- --minutes 60`)
-  const unknown = names.filter((name) => !suites.some((suite) => suite.name === name))
-  if (unknown.length > 0)
-    throw new Error(`There is no suite ${unknown.join(', ')}. The suites: ${suites.map(({ name }) => name).join(', ')}`)
-  return { minutes: minutes === undefined ? Infinity : Number(minutes), names }
+  if (values.workers !== undefined && !/^[1-9]\d*$/.test(values.workers))
+    throw new Error(`--workers ${values.workers}: give a whole number, 1 or more`)
+  return {
+    minutes: minutes === undefined ? Infinity : Number(minutes),
+    names: apart ? positionals.filter((name) => !isNumber(name)) : positionals,
+    shard: values.shard === undefined ? undefined : readShard(values.shard),
+    workers: values.workers === undefined ? undefined : Number(values.workers),
+    again: values.again,
+    list: values.list,
+    saveDurations: values['save-durations'],
+  }
 }

@@ -53,4 +53,5 @@ export const playwrightCounts = (file: string, exitCode: number): Counts =>
 export const oneCheck = (exitCode: number): Counts =>
   exitCode === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 }
 
-export const summary = ({ passed, failed }: Counts): string => `${passed} passed, ${failed} failed`
+export const summary = ({ passed, failed }: Counts, skipped = 0): string =>
+  `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`

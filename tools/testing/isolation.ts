@@ -1,5 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { importsIn } from '../../src/cli/system/imports.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 
 /**
@@ -10,7 +11,6 @@ const STATEFUL = /^src\/(process\/virtual-clocks\.ts|page\/(app|ui)\/|cli\/(prin
 /** Code in a test or its helpers that changes its process. */
 const CHANGES_PROCESS =
   /\bvi\.(?!fn\b)|\bglobalThis\b|\bprocess\.(env\S* \S*= |chdir)|delete process\.|configureGlobal|@vitest-environment/
-const RELATIVE_IMPORT = /(?<!\bimport type [^']*)(?:\bfrom |\bimport\(?\s*)'(\.[^']+\.tsx?)'/g
 
 type Read = (file: string) => string
 
@@ -30,10 +30,7 @@ export function sharingAProcess(tests: readonly string[], read: Read = readFile)
     const text = read(file)
     if (STATEFUL.test(file) || (file.startsWith('tests/') && CHANGES_PROCESS.test(text))) isolated.add(file)
     else
-      for (const [, name] of text.matchAll(RELATIVE_IMPORT)) {
-        const imported = path.posix.join(file, '..', name!)
-        importers.set(imported, [...(importers.get(imported) ?? []), file])
-      }
+      for (const imported of importsIn(file, text)) importers.set(imported, [...(importers.get(imported) ?? []), file])
   }
   for (const file of isolated) for (const importer of importers.get(file)!) isolated.add(importer)
   return tests.filter((file) => !isolated.has(file))

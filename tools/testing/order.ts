@@ -1,22 +1,42 @@
-import { sha256 } from '../../src/cli/system/files.ts'
-import type { Change } from './change.ts'
-import type { Suite } from './suites.ts'
+import { expectedSeconds, totalSeconds } from './durations.ts'
+import type { Job } from './jobs.ts'
+import type { JobRecord } from './records.ts'
 
-const isWithin = (file: string, place: string): boolean => file === place || file.startsWith(`${place}/`)
+/** On machines without records, each job is among the first once in this many days. */
+export const ROTATION_DAYS = 10
 
-/** Whether a change can affect the results of a suite. */
-export const isAffected = (suite: Suite, files: readonly string[] | null): boolean =>
-  files === null || files.some((file) => [...suite.dependsOn, ...suite.files].some((place) => isWithin(file, place)))
+const TIERS: Job['tier'][] = ['quick', 'core', 'rotating']
+const byTier = (a: Job, b: Job): number => TIERS.indexOf(a.tier) - TIERS.indexOf(b.tier)
+const byLength = (a: Job, b: Job): number => expectedSeconds(b) - expectedSeconds(a)
+
+/** The longest of each tier come first, so that no core is left idle for long at the end. */
+export const longestFirst = (jobs: Job[]): Job[] => jobs.toSorted((a, b) => byTier(a, b) || byLength(a, b))
+
+/** Divides the jobs into shards that take about equally long. */
+export function shardsOf(jobs: Job[], count: number): Job[][] {
+  const shards = Array.from({ length: count }, (): Job[] => [])
+  for (const job of jobs.toSorted(byLength))
+    shards.reduce((a, b) => (totalSeconds(b) < totalSeconds(a) ? b : a)).push(job)
+  return shards
+}
 
 /**
- * Returns the suites that the change can affect, then the others. The order within each group depends on the commit, so
- * that each suite gets its turn.
+ * The order for a run that has no time for all jobs. After the core come those that failed last time, and then those
+ * that have waited longest. Among jobs that have never run on this machine, the day decides.
  */
-export function inOrder(suites: readonly Suite[], { commit, files }: Change): Suite[] {
-  const drawn = suites.map((suite) => ({
-    suite,
-    late: isAffected(suite, files) ? 0 : 1,
-    lot: sha256(`${commit} ${suite.name}`),
-  }))
-  return drawn.sort((a, b) => a.late - b.late || (a.lot < b.lot ? -1 : 1)).map(({ suite }) => suite)
+export function inTurns(jobs: Job[], lastRun: (job: Job) => JobRecord | undefined, day: number): Job[] {
+  const shards = shardsOf(
+    jobs.filter(({ tier }) => tier === 'rotating'),
+    ROTATION_DAYS,
+  )
+  const waiting = shards
+    .flatMap((_, i) => shards[(day + i) % ROTATION_DAYS]!)
+    .map((job) => {
+      const { failed = 0, ended = 0 } = lastRun(job) ?? {}
+      return { job, since: failed > 0 ? -1 : ended }
+    })
+  return [
+    ...longestFirst(jobs.filter(({ tier }) => tier !== 'rotating')),
+    ...waiting.sort((a, b) => a.since - b.since).map(({ job }) => job),
+  ]
 }

@@ -13,11 +13,13 @@ const IN_NODE = /^tests\/.*\.test\.tsx?$/
 export const runnerOf = (file: string): Runner | null =>
   IN_BROWSER.test(file) ? 'browser' : IN_NODE.test(file) ? 'node' : null
 
+let known: string[] | undefined
+
 /** Returns the paths of all test files. */
 export const testFiles = (): string[] =>
-  listFiles(path.join(ROOT, 'tests'))
+  (known ??= listFiles(path.join(ROOT, 'tests'))
     .map((name) => `tests/${name}`)
-    .filter((name) => /\.(test|spec)\.tsx?$/.test(name))
+    .filter((name) => /\.(test|spec)\.tsx?$/.test(name)))
 
 export function matches(pattern: string, file: string): boolean {
   if (!pattern.includes('*')) return pattern === file
@@ -35,4 +37,5 @@ export function suiteOf(file: string, suites: readonly Suite[] = SUITES): Suite 
 export const quickFiles = (runner: Runner): string[] =>
   testFiles().filter((file) => runnerOf(file) === runner && suiteOf(file) === null)
 
-export const filesOf = (suite: Suite): string[] => testFiles().filter((file) => suiteOf(file) === suite)
+export const filesOf = (suite: Suite): string[] =>
+  testFiles().filter((file) => suite.files.some((pattern) => matches(pattern, file)) && suiteOf(file) === suite)

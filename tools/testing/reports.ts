@@ -25,7 +25,11 @@ interface PlaywrightSuite {
 interface PlaywrightSpec {
   title?: string
   ok?: boolean
-  tests: { results: { duration?: number; errors?: { message?: string }[] }[] }[]
+  tests: {
+    status?: string
+    annotations?: { description?: string }[]
+    results: { duration?: number; errors?: { message?: string }[] }[]
+  }[]
 }
 
 /** Returns the tests of a file, including those in groups. */

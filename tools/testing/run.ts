@@ -1,149 +1,88 @@
-import { execFile, spawn, type ChildProcess } from 'node:child_process'
-import fs from 'node:fs'
+import os from 'node:os'
 import path from 'node:path'
-import { CACHE, ROOT } from '../../src/cli/system/paths.ts'
+import { run } from '../../src/cli/bootstrap/run.mjs'
 import { ensureChromium } from '../../src/cli/browser/chromium.ts'
-import { add, playwrightCounts, summary, vitestCounts, type Counts } from './counts.ts'
-import { entry, failuresIn, LINES } from './failures.ts'
-import { runnerOf, type Runner } from './places.ts'
-import type { Report } from './reports.ts'
-import { slowestText } from './slowest.ts'
+import { ROOT } from '../../src/cli/system/paths.ts'
+import { add, summary } from './counts.ts'
+import type { Inputs } from './inputs.ts'
+import type { Job } from './jobs.ts'
+import { Queue } from './queue.ts'
+import type { Records } from './records.ts'
+import { logOf, runJob, type Outcome } from './run-job.ts'
 
-/** Runs test files with their runners, and counts the results. */
-const REPORTS = path.join(CACHE, 'test')
-const GRACE_MS = 10_000
+/** One for each core, as long as each has the 4 GB that the largest lab needs. */
+const WORKERS = Math.max(1, Math.min(os.availableParallelism(), Math.round(os.totalmem() / 2 ** 32)))
 
-export const bin = (name: string): string => path.join(ROOT, 'node_modules', ...name.split('/'))
-
-export function clearReports(): void {
-  fs.rmSync(REPORTS, { recursive: true, force: true })
-  fs.mkdirSync(REPORTS, { recursive: true })
+interface Options {
+  inputs: Inputs
+  records: Records
+  workers?: number
+  /** Rotating jobs start only if they can end before this time, in ms since 1970. */
+  deadline?: number
 }
 
-/** The last output of failed tools, which write no report. */
-const toolFailures: string[] = []
-
-/**
- * Runs a tool of the project. Returns its exit code and its output. PATH is empty, because pyright would otherwise find
- * this machine's Python and read its packages.
- */
-export function runTool(args: string[]): Promise<{ code: number; output: string }> {
-  return new Promise((resolve) => {
-    execFile(
-      process.execPath,
-      args,
-      { cwd: ROOT, maxBuffer: Infinity, env: { ...process.env, PATH: '' } },
-      (error, stdout, stderr) => {
-        const output = stdout + stderr
-        if (error !== null)
-          toolFailures.push(entry(path.relative(ROOT, args[0] ?? ''), '', output.split('\n').slice(-LINES).join('\n')))
-        resolve({ code: error === null ? 0 : 1, output })
-      },
-    )
-  })
+/** Builds in a process of its own, because the bundler never gives its memory back. */
+async function build(jobs: Job[]): Promise<void> {
+  const isQuick = jobs.every(({ tier }) => tier === 'quick')
+  for (const option of isQuick ? ['--local'] : ['--local', '--any-course'])
+    if ((await run(process.execPath, [path.join(ROOT, 'tools/build.ts'), option])) !== 0)
+      throw new Error('The tests cannot run without the build.')
+  if (!isQuick || jobs.some(({ runner }) => runner === 'browser')) process.env['CHROMIUM_PATH'] = ensureChromium()
 }
 
-/**
- * Runs a test runner in this terminal and returns its exit code. If it takes longer than `minutes`, it is stopped and
- * has failed.
- */
-function runRunner(args: string[], minutes: number, env: Record<string, string> = {}): Promise<number> {
-  return new Promise((resolve) => {
-    const child = spawn(process.execPath, args, { cwd: ROOT, stdio: 'inherit', env: { ...process.env, ...env } })
-    let late = false
-    const limit = setTimeout(() => {
-      late = true
-      console.error(`\nStill not done after ${minutes} minutes: ended, and counted as a failure.`)
-      end(child)
-    }, minutes * 60_000)
-    let ended = false
-    const onEnd = (): void => {
-      ended = true
-      end(child)
-    }
-    process.once('SIGTERM', onEnd)
-    child.on('error', () => resolve(1))
-    child.on('close', (code) => {
-      clearTimeout(limit)
-      process.off('SIGTERM', onEnd)
-      if (ended) process.exit(143)
-      resolve(late ? 1 : (code ?? 1))
-    })
-  })
-}
+/** Builds, then runs and records the jobs, with a line for each. Returns those for which there was no time as `left`. */
+export async function runJobs(
+  jobs: Job[],
+  { inputs, records, workers = WORKERS, deadline = Infinity }: Options,
+): Promise<{ outcomes: Outcome[]; left: Job[] }> {
+  const interrupt = new AbortController()
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => interrupt.abort())
+  const tools = new Queue(jobs.filter(({ runner }) => runner === 'tools'))
+  const tests = new Queue(jobs.filter(({ runner }) => runner !== 'tools'))
+  const outcomes: Outcome[] = []
+  const secondsLeft = (): number => (deadline - Date.now()) / 1000
 
-/**
- * On SIGINT, the runners end the processes that they have started (a browser, a server). On SIGTERM, they leave them
- * running.
- */
-function end(child: ChildProcess): void {
-  child.kill('SIGINT')
-  setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref()
-}
-
-const runners: Record<Runner, (args: string[], report: string, minutes: number) => Promise<Counts>> = {
-  async node(args, report, minutes) {
-    const code = await runRunner(
-      [
-        bin('vitest/vitest.mjs'),
-        'run',
-        '--reporter=default',
-        '--reporter=json',
-        `--outputFile.json=${report}`,
-        ...args,
-      ],
-      minutes,
-    )
-    return vitestCounts(report, code)
-  },
-  async browser(args, report, minutes) {
-    const env = { CHROMIUM_PATH: ensureChromium(), PLAYWRIGHT_REPORT: report }
-    return playwrightCounts(report, await runRunner([bin('@playwright/test/cli.js'), 'test', ...args], minutes, env))
-  },
-}
-
-/**
- * Runs these test files, or only their tests whose names contain `batch`. The reports are .cache/test/NAME.json,
- * or NAME-RUNNER.json if both runners are needed.
- */
-export async function runFiles(name: string, files: string[], minutes: number, batch?: string): Promise<Counts> {
-  const groups = Object.entries(Object.groupBy(files, (file) => runnerOf(file) ?? 'node')) as [Runner, string[]][]
-  let counts: Counts = { passed: 0, failed: 0 }
-  for (const [runner, own] of groups) {
-    const report = path.join(REPORTS, `${groups.length === 1 ? name : `${name}-${runner}`}.json`)
-    counts = add(
-      counts,
-      await runners[runner](
-        batch === undefined ? own : [...own, runner === 'node' ? '-t' : '-g', batch],
-        report,
-        minutes,
-      ),
-    )
-  }
-  return counts
-}
-
-/** A runner that was stopped may leave an incomplete report. */
-function readReport(file: string): Report {
-  try {
-    return JSON.parse(fs.readFileSync(file, 'utf8')) as Report
-  } catch {
-    return {}
-  }
-}
-
-/** Prints the summary of a run: its slowest files, all failed tests and tools, and the count. */
-export function tellEnd(counts: Counts): void {
-  const reports = fs
-    .readdirSync(REPORTS)
-    .filter((name) => name.endsWith('.json'))
-    .map((name) => readReport(path.join(REPORTS, name)))
-  if (reports.length > 0) console.log(`\n${slowestText(reports)}`)
-  const failures = [...toolFailures, ...failuresIn(reports)]
-  if (failures.length > 0) console.log(`\nFailed:\n${failures.join('\n')}`)
-  if (counts.failed > failures.length)
+  function report(job: Job, outcome: Outcome, seconds: number): void {
+    const { passed, failed, skipped } = outcome
+    const count = `${outcomes.push(outcome)}/${jobs.length}`.padStart(7)
+    const minutes = Math.round(Math.min(tests.secondsToGo / workers, secondsLeft()) / 60)
+    const more = failed > 0 ? `; see ${path.relative(ROOT, logOf(job))}` : minutes > 0 ? `; ${minutes} min to go` : ''
     console.log(
-      `\n${failures.length === 0 ? 'What' : 'What else'} failed is told further up, under the name of its part.`,
+      `${count} ${failed > 0 ? '✗' : '✓'} ${job.name}: ${summary(outcome, skipped.length)} in ${seconds} s${more}`,
     )
-  console.log(`\n${summary(counts)}`)
+    const changed = inputs.changedInput(job)
+    if (changed !== undefined) console.log(`          Not recorded, because ${changed} has changed during the run.`)
+    else records.write(job, { inputs: inputs.digestOf(job), passed, failed, skipped, seconds, ended: Date.now() })
+  }
+
+  async function work(queue: Queue, worker: number): Promise<void> {
+    for (let job = queue.take(secondsLeft()); job; job = queue.take(secondsLeft())) {
+      const started = performance.now()
+      const outcome = await runJob(job, worker, interrupt.signal)
+      if (interrupt.signal.aborted) return
+      const seconds = Math.ceil((performance.now() - started) / 1000)
+      queue.finish(job, seconds)
+      report(job, outcome, seconds)
+    }
+  }
+
+  // The tools need no build, and the first set-up leaves a core idle.
+  await Promise.all([
+    work(tools, 0),
+    build(jobs).then(() => Promise.all(Array.from({ length: workers }, (_, worker) => work(tests, worker)))),
+  ])
+  if (interrupt.signal.aborted) throw new Error('Interrupted. `npm run test:all` continues with what has not passed.')
+  return { outcomes, left: tests.waiting }
+}
+
+/** Prints the skipped and the failed tests, then the count, and sets the exit code. */
+export function conclude(outcomes: Outcome[]): void {
+  const skipped = [...new Set(outcomes.flatMap((outcome) => outcome.skipped))]
+  if (skipped.length > 0)
+    console.log(`\nSkipped (docs/contributing/TESTING.md lists what they need):\n  ${skipped.join('\n  ')}`)
+  const failures = outcomes.flatMap((outcome) => outcome.failures)
+  if (failures.length > 0) console.log(`\nFailed:\n${failures.join('\n')}`)
+  const counts = outcomes.reduce(add, { passed: 0, failed: 0 })
+  console.log(`\n${summary(counts, skipped.length)}`)
+  process.exitCode = counts.failed === 0 ? 0 : 1
 }

@@ -23,17 +23,19 @@ export const slowest = (reports: readonly Report[], count: number): Timed[] =>
     .sort((a, b) => b.seconds - a.seconds)
     .slice(0, count)
 
-export const slowestText = (reports: readonly Report[], count = 10): string =>
+export const slowestText = (reports: readonly Report[], count = 5): string =>
   [
     'The slowest test files:',
     ...slowest(reports, count).map(({ file, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${file}`),
   ].join('\n')
 
+export const minutesText = (seconds: number): string => `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`
+
 /** The minutes that `npm test` should take in a fresh clone on two cores. Machines differ, so no run fails over it. */
 const BUDGET = 10
 
 export function durationText(seconds: number): string {
-  const took = `The quick tests took ${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`
+  const took = `The quick tests took ${minutesText(seconds)}`
   return seconds <= 60 * BUDGET
     ? `${took}.`
     : `${took}, and should take ${BUDGET} min. Unless this machine is slow or busy, speed up the slowest files, or move ` +

@@ -5,7 +5,15 @@ import { htmlPage, sourceOf } from './html.ts'
 import type { Branding, IssuerSettings } from './issuer-settings.ts'
 
 /** These files import only each other. They share one scope in the page, so their top-level names must differ. */
-const PARTS = ['check-badge', 'extract-token', 'certificate-number', 'lettering', 'emblem', 'wording', 'verifier-ui']
+const PARTS = [
+  'check-badge.ts',
+  'extract-token.ts',
+  'certificate-number.ts',
+  'lettering.ts',
+  'emblem.ts',
+  'wording.ts',
+  'verifier-ui.ts',
+]
 
 export interface PublicIssuer {
   settings: IssuerSettings
@@ -19,7 +27,7 @@ export interface PublicIssuer {
  */
 export async function verifierPage({ settings: { name, email }, branding, trusted }: PublicIssuer): Promise<string> {
   const { colours, logo } = branding
-  const sources = await Promise.all(PARTS.map((part) => sourceOf(`${part}.ts`)))
+  const sources = await Promise.all(PARTS.map(sourceOf))
   const script = sources.map((source) => withoutTypes(source).replace(/^import [^']*'.*$|^[ \t]+$/gm, '')).join('\n')
   // `</script>` would end the script, so the data must not contain any <.
   const settings = JSON.stringify({ issuer: trusted, colours }).replaceAll('<', '\\u003c')

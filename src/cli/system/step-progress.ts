@@ -2,7 +2,7 @@ import { megabytes } from './files.ts'
 
 /**
  * Shows the progress of a step. On a terminal it rewrites a single line; elsewhere (a CI log) it prints a line at most
- * every two seconds.
+ * every ten seconds.
  */
 export class Progress {
   readonly #name: string
@@ -39,7 +39,7 @@ export class Progress {
       return
     }
     const at = performance.now()
-    if (!now && at - this.#shown < 2000) return
+    if (!now && at - this.#shown < 10_000) return
     this.#shown = at
     process.stderr.write(`${line}\n`)
   }
