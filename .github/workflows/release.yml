@@ -1,0 +1,78 @@
+# Publishes the packages and the site of a tag, once all tests have passed. See docs/contributing/RELEASING.md.
+name: Release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: read
+
+concurrency: release
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
+  build:
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    env:
+      TEST_RECORDS: /tmp/test-records
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+      - name: Compare the tag with package.json
+        run: |
+          version=$(node --print 'require("./package.json").version')
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but package.json has version $version."
+            exit 1
+          fi
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: records-*
+          merge-multiple: true
+          path: ${{ env.TEST_RECORDS }}
+      - run: npm run release
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages
+          path: |
+            release/*.tgz
+            release/SHA256SUMS
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: release/site
+
+  packages:
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          name: packages
+      - run: gh release create "$GITHUB_REF_NAME" ./*.tgz SHA256SUMS --verify-tag --generate-notes
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+
+  site:
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@v5

@@ -1,0 +1,39 @@
+import { spawnSync } from 'node:child_process'
+import { plural } from '../../src/lib/plural.ts'
+import type { Inputs } from '../testing/inputs.ts'
+import type { Job } from '../testing/jobs.ts'
+import type { Records } from '../testing/records.ts'
+
+const SHOWN = 8
+
+/** Throws unless every job has passed on these sources, without a skipped test. */
+export function requireCompleteRun(jobs: Job[], inputs: Inputs, records: Records): void {
+  const byStatus = Map.groupBy(jobs, (job) => records.status(job, inputs.digestOf(job)))
+  byStatus.delete('passed')
+  if (byStatus.size === 0) return
+  const lines = [...byStatus].map(([status, some]) => {
+    const names = some.slice(0, SHOWN).map(({ name }) => name)
+    return `  ${status} (${plural(some.length, 'job')}): ${names.join(', ')}${some.length > SHOWN ? ', ...' : ''}`
+  })
+  throw new Error(
+    `No release: the complete run has not passed on these sources.\n${lines.join('\n')}\n` +
+      '`npm run test:all` runs just these jobs, and names the tests that fail or are skipped.',
+  )
+}
+
+/** Throws unless the sources are those of a commit, and no other commit has been released under this number. */
+export function requireOwnCommit(root: string, version: string): void {
+  const git = (...args: string[]): string | null => {
+    const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' })
+    return status === 0 ? stdout.trimEnd() : null
+  }
+  const changes = git('status', '--porcelain')
+  if (changes === null) throw new Error(`No release: ${root} is not a Git checkout. Make the release in a clone.`)
+  if (changes !== '') throw new Error(`No release: commit or remove these changes first.\n${changes}`)
+  const tagged = git('rev-parse', '--verify', `refs/tags/v${version}^{commit}`)
+  if (tagged !== null && tagged !== git('rev-parse', 'HEAD'))
+    throw new Error(
+      `No release: the tag v${version} belongs to commit ${tagged.slice(0, 8)}. ` +
+        'Choose a new number with `npm version --no-git-tag-version NUMBER`, commit it, and run the tests.',
+    )
+}

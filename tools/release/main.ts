@@ -1,0 +1,59 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { parseArgs } from 'node:util'
+import manifest from '../../package.json' with { type: 'json' }
+import { fail, run } from '../../src/cli/bootstrap/run.mjs'
+import { replaceFolder, sha256File } from '../../src/cli/system/files.ts'
+import { CACHE, DIST, ROOT } from '../../src/cli/system/paths.ts'
+import { faultlineVersion } from '../../src/cli/versions.ts'
+import { Inputs } from '../testing/inputs.ts'
+import { allJobs, named } from '../testing/jobs.ts'
+import { Records } from '../testing/records.ts'
+import { runJob } from '../testing/run-job.ts'
+import { requireCompleteRun, requireOwnCommit } from './conditions.ts'
+
+const { version } = manifest
+
+function requireConditions(): void {
+  requireCompleteRun(allJobs(), new Inputs(), new Records())
+  requireOwnCommit(ROOT, version)
+}
+
+async function tool(script: string, ...args: string[]): Promise<void> {
+  if ((await run(process.execPath, [path.join(ROOT, script), ...args])) !== 0)
+    throw new Error(`No release: ${script} has failed. The reason is printed above.`)
+}
+
+/** The complete run tests a package that is compressed less, to save time. This tests the file that users get. */
+async function testPackage(file: string): Promise<void> {
+  console.log(`Testing ${path.basename(file)} ...`)
+  process.env['TEST_PACKAGE'] = file
+  for (const job of named(allJobs(), ['package'])) {
+    const { failed, failures } = await runJob(job, 0, new AbortController().signal)
+    if (failed > 0) throw new Error(`No release: the package fails its tests.\n${failures.join('\n')}`)
+  }
+}
+
+/** `npm run release`: writes the packages and the site into release/. */
+async function release(): Promise<void> {
+  parseArgs({ options: {} })
+  requireConditions()
+  const next = path.join(CACHE, 'release')
+  fs.rmSync(next, { recursive: true, force: true })
+  await tool('tools/package.ts', '--out', next)
+  await tool('tools/host.ts', '--out', next)
+  await testPackage(path.join(next, `faultline-${version}.tgz`))
+  const sums = fs.readdirSync(next).map((name) => `${sha256File(path.join(next, name))}  ${name}\n`)
+  fs.writeFileSync(path.join(next, 'SHA256SUMS'), sums.join(''))
+  // dist/ may have files that no build has made.
+  fs.rmSync(DIST, { recursive: true, force: true })
+  await tool('tools/build.ts')
+  fs.renameSync(DIST, path.join(next, 'site'))
+  // The sources may have been edited during the build.
+  requireConditions()
+  const names = fs.readdirSync(next)
+  replaceFolder(next, path.join(ROOT, 'release'))
+  console.log(`\nFaultline ${await faultlineVersion()} is in release/: ${names.join(', ')}.\nIts tag is v${version}.`)
+}
+
+await release().catch(fail)
