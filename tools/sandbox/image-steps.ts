@@ -14,6 +14,7 @@ import { pyodideVersions } from './manifest.ts'
 import { MOUNTS } from './mounts.ts'
 import { compilePackages, compileTree, lazyCompiler } from './packages.ts'
 import { librariesOf } from './packs-step.ts'
+import { limitIosWorkaround } from './ios-workaround.ts'
 import { collectable } from './collectable-engine.ts'
 import { trimEngine } from './trim-engine.ts'
 
@@ -49,7 +50,9 @@ export function engineStep(): Step {
     name: 'Python interpreter',
     inputs: [
       ...files.map((file) => sha256File(path.join(PYODIDE, file))),
-      ...['trim-engine.ts', 'collectable-engine.ts'].map((file) => sha256File(path.join(TOOLS, file))),
+      ...['trim-engine.ts', 'collectable-engine.ts', 'ios-workaround.ts'].map((file) =>
+        sha256File(path.join(TOOLS, file)),
+      ),
       hashFolder(out('libs')),
       ...PACKS.map(({ sha256 }) => sha256),
       hashFolder(users),
@@ -65,8 +68,8 @@ export function engineStep(): Step {
       const callers = listFiles(users).map((name) => fs.readFileSync(path.join(users, name), 'utf8'))
       const engine = trimEngine({ glue: text.decode(glue), wasm: wasm! }, libraries, [text.decode(loader), ...callers])
       writeAtomic(out('pyodide.asm.wasm'), engine.wasm)
-      writeAtomic(out('pyodide.asm.mjs'), collectable(engine.glue))
-      writeAtomic(out('pyodide.mjs'), loader!)
+      writeAtomic(out('pyodide.asm.mjs'), limitIosWorkaround(collectable(engine.glue)))
+      writeAtomic(out('pyodide.mjs'), limitIosWorkaround(text.decode(loader)))
     },
   }
 }

@@ -1,6 +1,7 @@
 import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
+import { versionAdvice, type Device } from './browser-versions.ts'
 
-type Scope = Partial<Pick<typeof globalThis, 'WebAssembly' | 'Worker' | 'Promise'>>
+type Scope = Partial<Pick<typeof globalThis, 'WebAssembly' | 'Worker' | 'Promise'>> & { navigator?: Device }
 
 /**
  * The features that the page's sandbox needs, and their purpose. The newest is JSPI: a browser with it has all others,
@@ -22,8 +23,8 @@ const NEEDS: readonly (readonly [name: string, purpose: string, isThere: (scope:
 ]
 
 /**
- * Why this browser cannot run labs in the page; null if it can. The function checks each feature, never the browser's
- * name, and loads nothing.
+ * Why this browser cannot run labs in the page; null if it can. The function checks each feature, and loads
+ * nothing. The browser's name affects only the advice.
  */
 export function lackingIn(scope: Scope): RuntimeUnavailable | null {
   const need = NEEDS.find(([, , isThere]) => !isThere(scope))
@@ -32,6 +33,6 @@ export function lackingIn(scope: Scope): RuntimeUnavailable | null {
     : new RuntimeUnavailable(
         'unsupported',
         `It has no ${need[0]}, ${need[1]}.`,
-        'Reading and editing work. Current versions of Chrome, Edge and Firefox on the desktop have it, unless a setting turns it off. Labs can also run on your computer.',
+        `Reading and editing work. ${versionAdvice(scope.navigator)} Labs can also run on your computer.`,
       )
 }
