@@ -18,7 +18,8 @@ export async function fetchOk(address: string, init?: RequestInit): Promise<Resp
 export function tabManifest<Manifest>(folder: string, get = fetchOk): Promise<Manifest> {
   let manifest = manifests.get(folder)
   if (manifest === undefined) {
-    manifest = get(`${folder}manifest.json`).then((response) => response.json())
+    // On a host that lets browsers cache it, a reload would otherwise get the old version again.
+    manifest = get(`${folder}manifest.json`, { cache: 'no-cache' }).then((response) => response.json())
     manifests.set(folder, manifest)
     manifest.catch(() => manifests.delete(folder))
   }

@@ -25,7 +25,7 @@ export function offline(): Plugin {
         const own = Object.values(bundle)
           .flatMap((file) => {
             const content = file.type === 'chunk' ? file.code : file.source
-            return /^(assets\/|lessons\/|index\.html$)/.test(file.fileName)
+            return /^(assets\/|lessons\/|index\.html$|[^/]+\.txt$)/.test(file.fileName)
               ? [{ name: file.fileName, hash: sha256(content), isLarge: Buffer.byteLength(content) > LARGEST }]
               : []
           })

@@ -18,7 +18,23 @@ interface Finish extends Packing {
 /** The largest file that every static host accepts (the limit of Cloudflare Pages). */
 const LARGEST = 25 * 1024 * 1024
 
-/** Completes the page in `folder` with the sandbox and the editor's large files. */
+/** [K21] Files that switch off a host's defaults. */
+const FOR_HOSTS = {
+  // Without it, GitHub Pages runs Jekyll, which drops every name that begins with an underscore.
+  '.nojekyll': '',
+  // Without it, Cloudflare Pages sends index.html, with status 200, in place of a missing file.
+  '404.html': `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<title>Page not found</title>
+<h1>Page not found</h1>
+<p>There is nothing at this address. Check it against the link to your course.</p>
+</html>
+`,
+}
+
+/** Completes the page in `folder` with the sandbox, the editor's large files and the files that hosts need. */
 export async function finishSite(folder: string, finish: Finish, progress?: Progress): Promise<void> {
   progress?.note(finish.target === 'local' ? 'compressing' : 'compressing; the first time takes minutes')
   await addVariants(folder, finish.variants)
@@ -26,6 +42,8 @@ export async function finishSite(folder: string, finish: Finish, progress?: Prog
     packImage(finish.image, path.join(folder, 'sandbox'), finish),
     packEditor(finish.editor, path.join(folder, 'editor'), finish),
   ])
+  if (finish.target !== 'platform')
+    for (const [name, content] of Object.entries(FOR_HOSTS)) fs.writeFileSync(path.join(folder, name), content)
   refuseLargeFiles(folder)
 }
 

@@ -47,7 +47,7 @@ export function pageFiles(
     ...(forLaunchers ?? []),
     ['isolated.html', isolatedPage(index)],
     ['app.webmanifest', manifest(read('app.webmanifest'), look)],
-    ['service-worker.js', serviceWorker(read('service-worker.js'), inPage, added)],
+    ['service-worker.js', serviceWorker(read('service-worker.js'), inPage, hosted ? [...added, PLATFORM_PAGE] : added)],
   ])
 }
 

@@ -212,7 +212,8 @@ async function hostRuntime(host: string): Promise<HostRuntime> {
 /** The address of this page where the server sends the headers that a WebContainer needs. */
 function addressFor({ reason }: RuntimeUnavailable): string {
   const isolated = new URL('isolated.html', document.baseURI)
-  return reason === 'not-isolated' && location.pathname !== isolated.pathname
+  // Some hosts redirect to the name without `.html`.
+  return reason === 'not-isolated' && !/\/isolated(\.html)?$/.test(location.pathname)
     ? `${isolated.pathname}${location.search}${location.hash}`
     : ''
 }

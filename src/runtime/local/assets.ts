@@ -28,7 +28,7 @@ const ARCHIVES = new Set(['site.zip', 'stdlib.zip'])
 
 /** Downloads the sandbox image from `base`. */
 export function downloadAssets(base: string, onProgress: (progress: BootProgress) => void): SandboxAssets {
-  const worker = get(`${base}worker.js`).then((response) => response.text())
+  const worker = get(`${base}worker.js`, { cache: 'no-cache' }).then((response) => response.text())
   const manifest = tabManifest<ImageManifest>(base, get)
   const first = manifest.then(async (known) => {
     const kept = await loadKeptSnapshot(known)

@@ -8,6 +8,7 @@
  */
 import type { ImageManifest } from '../../../process/image.ts'
 import { addressesIn } from './addresses.ts'
+import { whyNotFile } from './file-response.ts'
 
 interface Page {
   version: string
@@ -20,7 +21,11 @@ interface Page {
 
 const worker = self as unknown as ServiceWorkerGlobalScope & { page: Page }
 const { version, entry, files, later } = worker.page
-const PAGES = 'faultline-page-'
+const { scope } = worker.registration
+/** Sites on one origin share its caches, as do all the GitHub Pages of one account. */
+const PAGES = `faultline-page ${scope} `
+/** Earlier versions left the site out of a cache's name. */
+const UNSCOPED_PAGES = 'faultline-page-'
 /** Holds the sandbox and other files that are too large to store before they are requested. */
 const LABS = 'faultline-labs'
 const OWN = `${PAGES}${version}`
@@ -29,8 +34,10 @@ const INDEX = 'index.html'
 const KEPT_PAGES = 2
 const AT_ONCE = 4
 
-const isNamed = ({ pathname, search }: URL): boolean =>
-  /\/assets\/[^/]*$/.test(pathname) || /[?&]v=[0-9a-f]{12}$/.test(search)
+/** Whether a URL is in one of these folders of the site. The site's own path may contain the same names. */
+const isIn = (url: string, ...folders: string[]): boolean => folders.some((name) => url.startsWith(`${scope}${name}/`))
+const isOfLabs = (url: string): boolean => isIn(url, 'assets', 'editor', 'packages', 'sandbox')
+const isNamed = ({ href, search }: URL): boolean => isIn(href, 'assets') || /[?&]v=[0-9a-f]{12}$/.test(search)
 const stored = (request: Request | string): Promise<Response | undefined> => caches.match(request, { ignoreVary: true })
 
 worker.addEventListener('install', (event) => event.waitUntil(storePage().then(() => worker.skipWaiting())))
@@ -38,7 +45,7 @@ worker.addEventListener('activate', (event) => event.waitUntil(dropOldPages().th
 worker.addEventListener('message', (event) => event.waitUntil(keep((event.data as { keep: string[] }).keep)))
 worker.addEventListener('fetch', (event) => {
   const { request } = event
-  if (request.method !== 'GET' || !request.url.startsWith(worker.registration.scope)) return
+  if (request.method !== 'GET' || !request.url.startsWith(scope)) return
   // The page asks which version the site has now (src/lib/site-update.ts). The response must not affect the cache.
   if (request.cache === 'no-store' && request.mode !== 'navigate') return
   // With `reload`, the page says that the cached bytes were wrong.
@@ -55,16 +62,18 @@ async function storePage(): Promise<void> {
       const address = addressOf(file)
       const kept = isNamed(address) ? await stored(address.href) : undefined
       const response = kept ?? (await fetch(address, { cache: isNamed(address) ? 'default' : 'no-cache' }))
-      if (!response.ok) throw new Error(`${file} was answered ${response.status}`)
+      const reason = whyNotFile(file, response)
+      if (reason !== null) throw new Error(`${file} is missing (${reason})`)
       if (file === INDEX && !(await response.clone().text()).includes(entry))
         throw new Error(`${file} is of another version`)
-      await cache.put(address.href, response)
+      // Cloudflare Pages redirects index.html to its folder, and browsers refuse a redirected response for a navigation.
+      await cache.put(address.href, response.redirected ? new Response(response.body, response) : response)
     }
   }
   await Promise.all(Array.from({ length: AT_ONCE }, storeNext))
 }
 
-const addressOf = (file: string): URL => new URL(file, worker.registration.scope)
+const addressOf = (file: string): URL => new URL(file, scope)
 
 /**
  * [K20] Whether more than one tab is open. One of them may run an earlier version, whose files only the cache still
@@ -73,14 +82,19 @@ const addressOf = (file: string): URL => new URL(file, worker.registration.scope
 const hasSeveralTabs = async (): Promise<boolean> =>
   (await worker.clients.matchAll({ type: 'window', includeUncontrolled: true })).length > 1
 
+const isOfThisSite = async (cacheName: string): Promise<boolean> =>
+  cacheName.startsWith(PAGES) ||
+  (cacheName.startsWith(UNSCOPED_PAGES) && (await caches.match(addressOf(INDEX), { cacheName })) !== undefined)
+
 async function dropOldPages(): Promise<void> {
   if (await hasSeveralTabs()) return
   // Caches in the order of their creation. A page that was stored again may be an old one.
-  const others = (await caches.keys()).filter((name) => name.startsWith(PAGES) && name !== OWN)
+  const others: string[] = []
+  for (const name of await caches.keys()) if (name !== OWN && (await isOfThisSite(name))) others.push(name)
   await Promise.all(others.slice(0, others.length - KEPT_PAGES + 1).map((name) => caches.delete(name)))
   const labs = await caches.open(LABS)
   const current = new Set(later.map((file) => addressOf(file).href))
-  for (const { url } of await labs.keys()) if (/\/assets\/[^/]*$/.test(url) && !current.has(url)) await labs.delete(url)
+  for (const { url } of await labs.keys()) if (isIn(url, 'assets') && !current.has(url)) await labs.delete(url)
 }
 
 async function fromCache(request: Request, event: ExtendableEvent): Promise<Response> {
@@ -89,24 +103,35 @@ async function fromCache(request: Request, event: ExtendableEvent): Promise<Resp
 
 async function fromNetwork(request: Request, event: ExtendableEvent): Promise<Response> {
   try {
-    return await fetched(request, event)
+    // GitHub Pages lets browsers cache every file for ten minutes, which would mix two versions after an update.
+    const mayBeStale = isOfLabs(request.url) && request.cache === 'default'
+    return await fetched(mayBeStale ? new Request(request, { cache: 'no-cache' }) : request, event)
   } catch (error) {
-    const kept =
-      request.mode === 'navigate' ? await (await caches.open(OWN)).match(addressOf(INDEX).href) : await stored(request)
+    const kept = request.mode === 'navigate' ? await storedPage(request.url) : await stored(request)
     if (kept === undefined) throw error
     return kept
   }
 }
 
+/**
+ * Returns what a tab shows offline. Several hosts serve a page without its `.html`. The index also stands in for
+ * isolated.html, because WebContainers need a network anyway.
+ */
+async function storedPage(url: string): Promise<Response | undefined> {
+  const own = (file: string) => caches.match(addressOf(file), { cacheName: OWN, ignoreVary: true })
+  const { pathname } = new URL(url)
+  return (await own(pathname)) ?? (await own(`${pathname}.html`)) ?? own(INDEX)
+}
+
 /** Fetches from the network, and caches the files that labs need. */
 async function fetched(request: Request, event: ExtendableEvent): Promise<Response> {
   const response = await fetch(request)
-  if (response.status === 200 && /\/(assets|editor|packages|sandbox)\//.test(request.url))
-    event.waitUntil(store(request.url, response.clone()))
+  if (response.status === 200 && isOfLabs(request.url)) event.waitUntil(store(request.url, response.clone()))
   return response
 }
 
 async function store(url: string, response: Response): Promise<void> {
+  if (whyNotFile(url, response) !== null) return
   const cache = await caches.open(LABS)
   if (/\/(editor|sandbox)\/manifest\.json$/.test(url)) await dropOldParts(cache, url, response.clone())
   // If the cache is full, labs need the network as before.

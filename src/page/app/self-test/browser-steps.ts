@@ -2,6 +2,7 @@ import { deleteDB, openDB } from 'idb'
 import { lackingIn } from '../../../runtime/local/browser-support.ts'
 import { describeStorage } from '../../stores/persist/durability.ts'
 import type { StepResult } from '../../stores/self-test.ts'
+import { failureIfMissing, filesOfPage, isKeptOffline } from './missing-files.ts'
 import { failed, passed, skipped, type Step } from './step.ts'
 
 const PROBE = 'faultline-self-test'
@@ -48,7 +49,7 @@ async function testStorage(): Promise<StepResult> {
 }
 
 async function testServiceWorker(base: URL): Promise<StepResult> {
-  if (!import.meta.env.PROD || location.search !== '')
+  if (!isKeptOffline())
     return skipped('This page was opened by a host, a platform or a development server, and is not kept offline.')
   if (!isSecureContext)
     return failed(
@@ -56,7 +57,30 @@ async function testServiceWorker(base: URL): Promise<StepResult> {
       'To work offline, open the site over HTTPS.',
     )
   if (!('serviceWorker' in navigator)) throw new Error('This browser has no service workers, or has turned them off.')
-  await navigator.serviceWorker.register(new URL('service-worker.js', base))
-  await navigator.serviceWorker.ready
-  return passed('It is active, so lessons open without a network.')
+  try {
+    const { installing } = await navigator.serviceWorker.register(new URL('service-worker.js', base))
+    if (installing === null || (await isInstalled(installing))) {
+      await navigator.serviceWorker.ready
+      return passed('It is active, so lessons open without a network.')
+    }
+  } catch (error) {
+    const failure = await failureIfMissing(['service-worker.js'], base)
+    if (failure) return failure
+    throw error
+  }
+  return (
+    (await failureIfMissing(await filesOfPage(base), base)) ??
+    failed(
+      'It could not store the page.',
+      'The course still works online. The disk may be full, or the site in the middle of an update: repeat the test later.',
+    )
+  )
 }
+
+/** Waits for the end of a worker's installation. `ready` would wait for ever after a failure. */
+const isInstalled = (worker: ServiceWorker): Promise<boolean> =>
+  new Promise((resolve) => {
+    const settle = () => resolve(worker.state !== 'redundant')
+    if (worker.state === 'installing') worker.addEventListener('statechange', settle, { once: true })
+    else settle()
+  })

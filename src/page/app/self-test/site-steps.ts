@@ -4,6 +4,7 @@ import { get } from '../../../runtime/local/assets.ts'
 import { obstacle, pageEnvironment } from '../../../runtime/webcontainer/environment.ts'
 import type { StepResult } from '../../stores/self-test.ts'
 import { addressesIn } from '../offline/addresses.ts'
+import { failureIfMissing, filesOfPage, head, isKeptOffline } from './missing-files.ts'
 import { failed, passed, skipped, type Step } from './step.ts'
 
 const DEPLOY = 'docs/teaching/DEPLOY.md'
@@ -11,9 +12,6 @@ const DEPLOY = 'docs/teaching/DEPLOY.md'
 const LONGEST_CACHING = 3600
 
 export const siteManifest = (base: URL): Promise<ImageManifest> => tabManifest(new URL('sandbox/', base).href, get)
-
-const head = (name: string, base: URL): Promise<Response> =>
-  fetch(new URL(name, base), { method: 'HEAD', cache: 'no-store' })
 
 export const siteSteps = (base: URL): Step[] => [
   {
@@ -36,17 +34,9 @@ export const siteSteps = (base: URL): Step[] => [
 async function testFiles(base: URL): Promise<StepResult> {
   const manifest = await siteManifest(base)
   const names = ['editor/manifest.json', ...['worker.js', ...addressesIn(manifest)].map((name) => `sandbox/${name}`)]
-  const problems = await Promise.all(
-    names.map(async (name) => {
-      const { ok, status, headers } = await head(name, base)
-      // Hosts for single-page apps send index.html in place of a missing file.
-      if (ok && !headers.get('content-type')?.startsWith('text/html')) return []
-      return [`${name.split('?')[0]} (${ok ? 'an HTML page instead' : status})`]
-    }),
-  )
-  const missing = problems.flat()
-  if (missing.length > 0)
-    return failed(`Missing: ${missing.join(', ')}.`, 'The site’s owner should upload the whole build again.')
+  if (isKeptOffline()) names.push(...(await filesOfPage(base)))
+  const failure = await failureIfMissing(names, base)
+  if (failure) return failure
   const leftOut = new Set([...manifest.files, ...manifest.optional].flatMap((file) => file.leftOut ?? []))
   const without = leftOut.size > 0 ? ` The site was built without ${[...leftOut].join('; ')}.` : ''
   return passed(`All ${names.length} files are there, for Python ${manifest.python}.${without}`)

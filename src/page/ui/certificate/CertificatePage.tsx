@@ -55,7 +55,7 @@ export default function CertificatePage({ chosen }: { chosen: string | undefined
 const nameOf = ({ kind, cards }: Award): string => (kind === 'course' ? kind : cards[0]!.id)
 
 /** The page's address for other people: without parameters, which are private, and without special headers. */
-const siteAddress = (): string => location.origin + location.pathname.replace(/isolated\.html$/, '')
+const siteAddress = (): string => location.origin + location.pathname.replace(/isolated(\.html)?$/, '')
 
 function Certificate({ award, certificates }: { award: Award; certificates: Certificates }) {
   const byLesson = useProgress((progress) => progress.byLesson)
