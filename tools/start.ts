@@ -1,6 +1,7 @@
+import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { announcement } from './announce.ts'
-import { build } from './build.ts'
+import { run } from '../src/cli/bootstrap/run.mjs'
 import { UNPACKED_DIST } from '../src/cli/system/paths.ts'
 import { serve } from '../src/cli/site/serve.ts'
 import { orExplain } from './setup.ts'
@@ -13,7 +14,9 @@ await orExplain('The start', async () => {
   const port = Number(values.port ?? DEFAULT_PORT)
   if (!Number.isInteger(port) || port < 1 || port > 65535)
     throw new Error(`--port ${values.port}: a port is a number from 1 to 65535`)
-  await build()
+  // A build takes over a gigabyte, which only the end of its process gives back. It explains its own failures.
+  process.exitCode = await run(process.execPath, [path.join(import.meta.dirname, 'build.ts'), '--local'])
+  if (process.exitCode !== 0) return
   const server = await serve({ root: UNPACKED_DIST, port })
   console.log(announcement(server, port))
 })
