@@ -1,6 +1,8 @@
 import fs from 'node:fs'
+import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { DIST } from '../src/cli/system/paths.ts'
 import { build } from '../tools/build.ts'
 import { setup } from '../tools/setup.ts'
 import { CASES, GROUPS, namesOf } from './cases.ts'
@@ -9,17 +11,24 @@ import { linesOf } from './kit/child.ts'
 import { lineOf } from './kit/line.ts'
 import { conditions, FIGURES, recordIn } from './kit/record.ts'
 import { tablesOf } from './kit/table.ts'
+import { MissingPeer, NO_PEER } from './peers/missing.ts'
 
-/**
- * `npm run bench -- NAME... [--json] [--rounds N] [--minutes N] [--learners N] [--kills N] [--as-is] [--write]`: measures
- * our side and the peer in the same run. Without a name, it lists the benchmarks. --as-is uses the existing output of
- * set-up and build, even if it is out of date. --write puts the figures into docs/contributing/BENCHMARKS.md.
- */
+/** `npm run bench`: measures our side and the peer in the same run. docs/contributing/BENCHMARKS.md has the options. */
 const SELF = fileURLToPath(import.meta.url)
 
-async function prepare(benches: Bench[]): Promise<void> {
-  if (benches.some((bench) => bench.browser)) await build({ forHosts: benches.some((bench) => bench.forHosts) })
+async function prepare(benches: Bench[], short: boolean): Promise<void> {
+  if (benches.some((bench) => bench.browser))
+    await build({ forHosts: !short && benches.some((bench) => bench.forHosts) })
   else await setup()
+}
+
+/** `npm start` and `npm test` leave out the slow compression, so their site is a far larger download. */
+function checkBuild(benches: Bench[], short: boolean): void {
+  const bench = benches.find(({ forHosts }) => forHosts)
+  if (bench === undefined || fs.existsSync(path.join(DIST, 'sandbox', 'first.xz'))) return
+  const problem = `${bench.name} measures a site that is built for hosts, and dist/ is not.`
+  if (!short) throw new Error(`${problem} Run npm run build first, or leave out --as-is.`)
+  process.stderr.write(`${problem} The short form uses it as it is.\n`)
 }
 
 /**
@@ -28,21 +37,28 @@ async function prepare(benches: Bench[]): Promise<void> {
  */
 async function measure(
   benches: Bench[],
-  { rounds, minutes, learners, kills }: Partial<Record<'rounds' | 'minutes' | 'learners' | 'kills', string>>,
+  {
+    short,
+    rounds,
+    minutes,
+    learners,
+    kills,
+  }: { short: boolean } & Partial<Record<'rounds' | 'minutes' | 'learners' | 'kills', string>>,
 ): Promise<{ bench: Bench; line: Line }[]> {
   const measured: { bench: Bench; line: Line }[] = []
+  const given = Object.entries({ rounds, minutes, learners, kills }).filter(([, n]) => n !== undefined)
   for (const bench of benches) {
     process.stderr.write(`${bench.name}: ${bench.measures}\n`)
     if (benches.length === 1) {
-      const length = minutes === undefined ? undefined : Number(minutes)
-      const size = { ...(learners && { learners: Number(learners) }), ...(kills && { kills: Number(kills) }) }
-      const line = lineOf(bench, await bench.measure(Number(rounds ?? bench.rounds), length, size))
+      const plan = short
+        ? { rounds: 1, warmUp: false, ...bench.short }
+        : { rounds: bench.rounds, warmUp: true, ...bench.full }
+      const chosen = Object.fromEntries(given.map(([name, n]) => [name, Number(n)]))
+      const line = lineOf(bench, await bench.measure({ ...plan, ...chosen }))
       measured.push({ bench, line })
       continue
     }
-    const more = Object.entries({ rounds, minutes, learners, kills }).flatMap(([name, n]) =>
-      n ? [`--${name}`, n] : [],
-    )
+    const more = [...given.map(([name, n]) => `--${name}=${n}`), ...(short ? ['--short'] : [])]
     const [printed = 'null'] = await linesOf(SELF, [bench.name, '--json', '--as-is', ...more])
     measured.push({ bench, line: JSON.parse(printed) as Line })
   }
@@ -51,7 +67,7 @@ async function measure(
 
 async function list(): Promise<void> {
   console.log(
-    'npm run bench -- NAME... [--json] [--rounds N] [--minutes N] [--learners N] [--kills N] [--as-is] [--write]\n',
+    'npm run bench -- NAME... [--json] [--rounds N] [--minutes N] [--learners N] [--kills N] [--short] [--as-is] [--write]\n',
   )
   for (const [name, load] of Object.entries(CASES)) {
     const bench = await load()
@@ -71,6 +87,7 @@ async function main(): Promise<void> {
       minutes: { type: 'string' },
       learners: { type: 'string' },
       kills: { type: 'string' },
+      short: { type: 'boolean', default: false },
       'as-is': { type: 'boolean', default: false },
       write: { type: 'boolean', default: false },
     },
@@ -80,11 +97,19 @@ async function main(): Promise<void> {
     if (!/^[1-9]\d*$/.test(values[name] ?? '1')) throw new Error(`--${name} ${values[name]}: a number from 1 on`)
   if (values.minutes !== undefined && !(Number(values.minutes) > 0 && Number(values.minutes) < 120))
     throw new Error(`--minutes ${values.minutes}: a number above 0 and below 120`)
+  if (values.short && values.write)
+    throw new Error('the figures of --short mean nothing, so --write does not record them')
   const benches = await Promise.all(namesOf(positionals).map((name) => CASES[name]!()))
-  if (!values['as-is']) await prepare(benches)
+  if (!values['as-is']) await prepare(benches, values.short)
+  checkBuild(benches, values.short)
   const measured = await measure(benches, values)
   if (values.json) for (const { line } of measured) console.log(JSON.stringify(line))
-  else console.log(tablesOf(measured))
+  else
+    console.log(
+      tablesOf(
+        values.short ? measured.map(({ bench, line }) => ({ bench: { ...bench, budget: null }, line })) : measured,
+      ),
+    )
   if (values.write)
     fs.writeFileSync(
       FIGURES,
@@ -92,11 +117,19 @@ async function main(): Promise<void> {
     )
 }
 
+// The peers' processes are ended on exit, which a signal would skip.
+process.once('SIGINT', () => process.exit(130))
+process.once('SIGTERM', () => process.exit(143))
+
 try {
   await main()
   // The benchmark has ended everything that it started, but a browser's pipe could keep this process alive.
   process.exit(0)
 } catch (error) {
+  if (error instanceof MissingPeer) {
+    console.error(`The peer is missing: ${error.message}`)
+    process.exit(NO_PEER)
+  }
   console.error(
     `The bench has failed: ${error instanceof Error ? (process.env['DEBUG'] ? error.stack : error.message) : String(error)}`,
   )

@@ -48,15 +48,12 @@ export const peerFirstAnswer = (page: Page): Promise<number> =>
 /**
  * The engine makes further interpreters while it is idle, and does not report when it is done. So wait this long (ms).
  */
-const SETTLE_MS = 4000
+export const SETTLE_MS = 4000
+/** The same after a first run, which also makes a spare engine. */
+export const SPARE_MS = SPARE_AFTER + SETTLE_MS
 
-export async function warmed(page: Page): Promise<Page> {
+export async function warmed(page: Page, settleMs: number): Promise<Page> {
   await page.evaluate(() => (globalThis as unknown as { ours: Ours }).ours.warm())
-  await settle(page)
+  await page.waitForTimeout(settleMs)
   return page
 }
-
-export const settle = (page: Page): Promise<void> => page.waitForTimeout(SETTLE_MS)
-
-/** Waits after a first run, during which a spare engine is made. */
-export const settleWithSpare = (page: Page): Promise<void> => page.waitForTimeout(SPARE_AFTER + SETTLE_MS)

@@ -13,6 +13,8 @@ import { contentType } from '../../src/cli/site/static-file.ts'
 export interface Connection {
   megabitsPerSecond: number
   delayMs: number
+  /** How hard the host compresses, from 0 to 11. */
+  brotliLevel: number
 }
 
 /**
@@ -34,7 +36,7 @@ export async function serveOver(
   const line = new Line(connection.megabitsPerSecond * 125)
   const server = createServer((request, response) => {
     setTimeout(() => {
-      answer(root, line, request, response).catch(() => response.destroy())
+      answer(root, connection, line, request, response).catch(() => response.destroy())
     }, connection.delayMs)
   })
   await new Promise<void>((resolve) => {
@@ -52,14 +54,20 @@ export async function serveOver(
 }
 
 /** Responds like a content delivery network: Brotli for text and WebAssembly, archives and wheels as they are. */
-async function answer(root: string, line: Line, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function answer(
+  root: string,
+  { brotliLevel }: Connection,
+  line: Line,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
   const file = fileFor(root, (request.url ?? '/').split('?')[0]!.slice(1))
   if (file === null) {
     response.writeHead(404).end()
     return
   }
   const packed = /\.(wasm|m?js|json|html)$/.test(file)
-  const bytes = packed ? await brotli(fs.readFileSync(file)) : fs.readFileSync(file)
+  const bytes = packed ? await brotli(fs.readFileSync(file), brotliLevel) : fs.readFileSync(file)
   response.writeHead(200, {
     'content-type': contentType(path.basename(file)),
     'content-length': bytes.length,
@@ -69,10 +77,11 @@ async function answer(root: string, line: Line, request: IncomingMessage, respon
   line.send(response, bytes)
 }
 
-/** Compresses at Brotli's best level, and caches the result, because that takes half a minute for an interpreter. */
-async function brotli(bytes: Uint8Array): Promise<Uint8Array> {
-  const kept = path.join(CACHE, 'bench', 'brotli', sha256(bytes))
-  if (!fs.existsSync(kept)) writeAtomic(kept, await promisify(zlib.brotliCompress)(bytes))
+/** Caches the result, because Brotli's best level takes half a minute for an interpreter. */
+async function brotli(bytes: Uint8Array, level: number): Promise<Uint8Array> {
+  const kept = path.join(CACHE, 'bench', 'brotli', `${sha256(bytes)}.${level}`)
+  const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: level }
+  if (!fs.existsSync(kept)) writeAtomic(kept, await promisify(zlib.brotliCompress)(bytes, { params }))
   return fs.readFileSync(kept)
 }
 

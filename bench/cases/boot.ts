@@ -1,9 +1,9 @@
-import { openBed, ourFirstAnswer, peerFirstAnswer, settle, warmed } from '../browser/chromium.ts'
+import { openBed, ourFirstAnswer, peerFirstAnswer, SETTLE_MS, warmed } from '../browser/chromium.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
 import { byTurns } from '../kit/rounds.ts'
 
-export const bench: Bench = {
+export const bench: Bench<{ settleMs: number }> = {
   name: 'boot',
   measures: 'Chromium, warm: from Run pressed to the first HTTP 200 through a lab of two services',
   against: 'plain Pyodide in the same Chromium, files cached: load, unpack the same wheels, import, the first 200',
@@ -11,17 +11,19 @@ export const bench: Bench = {
   better: 'less',
   budget: times(20),
   rounds: 5,
+  full: { settleMs: SETTLE_MS },
+  short: { settleMs: 0 },
   browser: true,
-  async measure(rounds) {
+  async measure(plan) {
     const bed = await openBed()
     const again: number[] = []
     try {
       const found = await byTurns(
-        rounds,
+        plan,
         async () => {
-          const page = await warmed(await bed.open('ours'))
+          const page = await warmed(await bed.open('ours'), plan.settleMs)
           const taken = await ourFirstAnswer(page)
-          await settle(page)
+          await page.waitForTimeout(plan.settleMs)
           again.push(await ourFirstAnswer(page))
           await page.close()
           return taken

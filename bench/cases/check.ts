@@ -6,17 +6,17 @@ import { freshRunId } from '../kit/follow.ts'
 
 const SECONDS = 600
 
-const CHECK = `
+const checkOf = (seconds: number): string => `
 def test_ten_minutes(lab):
     """A request a second for ten minutes is answered every time"""
     begun = lab.now
-    answers = lab.load('http://orders:8001/orders/1', every=1.0, for_=${SECONDS})
-    assert len(answers) == ${SECONDS}
+    answers = lab.load('http://orders:8001/orders/1', every=1.0, for_=${seconds})
+    assert len(answers) == ${seconds}
     assert all(answer.status == 200 for answer in answers)
-    assert lab.now - begun >= ${SECONDS - 1}
+    assert lab.now - begun >= ${seconds - 1}
 `
 
-export const bench: Bench = {
+export const bench: Bench<{ seconds: number }> = {
   name: 'check',
   measures: `a check of ${SECONDS / 60} virtual minutes at 1 request a second, from check() to its verdict: boot of the lab, pytest, 1,200 hops`,
   against: 'the ten minutes themselves',
@@ -24,8 +24,10 @@ export const bench: Bench = {
   better: 'less',
   budget: times(120),
   rounds: 5,
+  full: { seconds: SECONDS },
+  short: { seconds: 2 },
   browser: false,
-  async measure(rounds) {
+  async measure({ rounds, seconds }) {
     const runtime = createNodeRuntime()
     await runtime.warm()
     try {
@@ -34,7 +36,7 @@ export const bench: Bench = {
         const run = runRequest(PAIR, { runId: freshRunId() })
         const begun = now()
         const verdict = await runtime.check(
-          { run, checks: { 'checks/test_load.py': CHECK }, seeds: [1] },
+          { run, checks: { 'checks/test_load.py': checkOf(seconds) }, seeds: [1] },
           { result: () => {}, log: () => {} },
         )
         ours.push(now() - begun)
@@ -42,7 +44,7 @@ export const bench: Bench = {
         if (result?.outcome !== 'passed')
           throw new Error(`the check did not pass: ${verdict.error || result?.explanation}`)
       }
-      return { ours, peer: [SECONDS * 1000] }
+      return { ours, peer: [seconds * 1000] }
     } finally {
       runtime.dispose()
     }

@@ -40,15 +40,17 @@ export const bench: Bench = {
   better: 'less',
   budget: { text: '150 ms', met: (line) => line.ours < 150 },
   rounds: 15,
+  full: {},
+  short: {},
   browser: true,
-  async measure(rounds) {
+  async measure(plan) {
     const python = await benchPython()
     const site = await serve({ root: DIST, port: 0 })
     const browser = await launch()
     const server = await startPyrightServer({ 'main.py': PROGRAM }, python)
     try {
       const page = await openEditor(await openPage(browser), site.url)
-      return await byTurns(rounds, () => listAfterDot(page), await answerAfterDot(server))
+      return await byTurns(plan, () => listAfterDot(page), await answerAfterDot(server))
     } finally {
       server.stop()
       await browser.close()

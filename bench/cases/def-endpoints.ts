@@ -5,7 +5,6 @@ import { now } from '../kit/clock.ts'
 import { byTurns } from '../kit/rounds.ts'
 import { booted, direct } from '../labs/world.ts'
 
-const BURSTS = 5
 const AT_ONCE = 100
 
 const APP = {
@@ -27,7 +26,7 @@ async def on_the_loop(number: int):
 `,
 }
 
-export const bench: Bench = {
+export const bench: Bench<{ bursts: number }> = {
   name: 'def-endpoints',
   measures: 'requests per second to a `def` endpoint, which runs in a worker thread, 100 at a time, in Node',
   against: 'the same endpoint as `async def`, in the same service',
@@ -35,21 +34,23 @@ export const bench: Bench = {
   better: 'more',
   budget: times(0.7),
   rounds: 5,
+  full: { bursts: 5 },
+  short: { bursts: 1 },
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const world = await booted(await direct(), runRequest(APP))
     return byTurns(
-      rounds,
-      () => perSecond(world, 'def'),
-      () => perSecond(world, 'async'),
+      plan,
+      () => perSecond(world, 'def', plan.bursts),
+      () => perSecond(world, 'async', plan.bursts),
     )
   },
 }
 
-async function perSecond(world: World, kind: string): Promise<number> {
+async function perSecond(world: World, kind: string, bursts: number): Promise<number> {
   const begun = now()
-  for (let burst = 0; burst < BURSTS; burst++) await burstOf(world, kind)
-  return (BURSTS * AT_ONCE * 1000) / (now() - begun)
+  for (let burst = 0; burst < bursts; burst++) await burstOf(world, kind)
+  return (bursts * AT_ONCE * 1000) / (now() - begun)
 }
 
 async function burstOf(world: World, kind: string): Promise<void> {

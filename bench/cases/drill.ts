@@ -1,16 +1,22 @@
 import type { BrowserContext } from 'playwright-core'
+import { editorReady } from '../../tests/browser/page.ts'
 import { running, usageOf, withSite } from '../browser/sitting.ts'
 import type { Bench } from '../kit/bench.ts'
 import { now } from '../kit/clock.ts'
 import { rounded } from '../kit/line.ts'
 
 const DRILL = '08-capstone/01-incident-drill'
-/** Milliseconds until the incident has begun and the page counts as unattended. */
-const SETTLE = 45_000
-/** How long (ms) the drill is then watched in use. That is too short for the page to count as unattended again. */
-const IN_USE = 25_000
 
-export const bench: Bench = {
+interface Sizes {
+  /** How long the unattended drill is watched. A whole minute includes everything that a sitting does periodically. */
+  minutes: number
+  /** Milliseconds until the incident has begun and the page counts as unattended. */
+  settleMs: number
+  /** How long (ms) the drill is then watched in use. That is too short for the page to count as unattended again. */
+  inUseMs: number
+}
+
+export const bench: Bench<Sizes> = {
   name: 'drill',
   measures: 'memory of the whole tab in Chromium, and its processor time, in an unattended incident drill',
   against: 'nothing',
@@ -18,9 +24,10 @@ export const bench: Bench = {
   better: 'less',
   budget: { text: '650 MB, 10 % of a core', met: (line) => line.ours <= 650 && Number(line['percent_of_core']) <= 10 },
   rounds: 1,
+  full: { minutes: 1, settleMs: 45_000, inUseMs: 25_000 },
+  short: { minutes: 0.01, settleMs: 0, inUseMs: 500 },
   browser: true,
-  // A whole minute includes everything that a sitting does periodically.
-  measure: (_rounds, minutes = 1) =>
+  measure: ({ minutes, settleMs, inUseMs }) =>
     withSite(async (context, url) => {
       const page = context.pages()[0]!
       await page.addInitScript(downloadAsBlobs)
@@ -30,13 +37,14 @@ export const bench: Bench = {
       const begun = now()
       await running(page)
       const start = now() - begun
-      await page.waitForTimeout(SETTLE)
+      process.stderr.write('  the drill is running\n')
+      await page.waitForTimeout(settleMs)
       const before = await usageOf(context)
       await page.waitForTimeout(minutes * 60_000)
       const after = await usageOf(context)
       const percent = (part: keyof typeof after): number =>
         (100 * (after[part].seconds - before[part].seconds)) / (minutes * 60)
-      const inUse = await withEditorInUse(context)
+      const inUse = await withEditorInUse(context, settleMs, inUseMs)
       return {
         ours: [after.sandbox.mb + after.page.mb],
         peer: [],
@@ -54,19 +62,25 @@ export const bench: Bench = {
 }
 
 /** Measures the same drill once the candidate has turned to the code, which loads Pyright and Ruff. */
-async function withEditorInUse(context: BrowserContext): Promise<Record<string, number>> {
+async function withEditorInUse(
+  context: BrowserContext,
+  settleMs: number,
+  inUseMs: number,
+): Promise<Record<string, number>> {
   const page = context.pages()[0]!
+  // Until then, the editor would not notice the pointer.
+  await editorReady(page)
   await page.getByTestId('editor').hover()
   await page.locator('[data-python="ready"]').waitFor()
-  await page.waitForTimeout(SETTLE)
+  await page.waitForTimeout(settleMs)
   await page.mouse.move(0, 0)
   const before = await usageOf(context)
-  await page.waitForTimeout(IN_USE)
+  await page.waitForTimeout(inUseMs)
   const after = await usageOf(context)
   const seconds = after.sandbox.seconds + after.page.seconds - before.sandbox.seconds - before.page.seconds
   return {
     in_use_mb: rounded(after.sandbox.mb + after.page.mb),
-    in_use_percent_of_core: rounded((100_000 * seconds) / IN_USE),
+    in_use_percent_of_core: rounded((100_000 * seconds) / inUseMs),
   }
 }
 

@@ -6,7 +6,7 @@ import { loadLesson } from '../../src/course/lesson/load.ts'
 import { MINUTE, planOf, type SittingLesson } from '../../src/course/sitting/plan.ts'
 import { deploying } from '../../src/course/sitting/play.ts'
 import { editionOf } from '../../src/course/sitting/rules.ts'
-import type { Ns } from '../../src/lib/time.ts'
+import { SECOND, type Ns } from '../../src/lib/time.ts'
 import { EVERY } from '../../src/page/stores/sitting/checkpoints.ts'
 import type { Clock } from '../../src/page/stores/sitting/saved-sitting.ts'
 import { storedCheckpoint } from '../../tests/browser/stored-checkpoint.ts'
@@ -19,7 +19,7 @@ const EXAM = '08-capstone/04-exam'
 /** The minute of reopening. All tasks are solved by then. */
 const LATE = 118
 
-export const bench: Bench = {
+export const bench: Bench<{ minutes: number; checkpointAge: Ns }> = {
   name: 'exam',
   measures: 'the time until an exam continues in Chromium, when it is reopened after 118 minutes',
   against: 'nothing',
@@ -27,10 +27,12 @@ export const bench: Bench = {
   better: 'less',
   budget: { text: '10 s', met: (line) => line.ours <= 10 },
   rounds: 1,
+  full: { minutes: LATE, checkpointAge: EVERY },
+  short: { minutes: 0.3, checkpointAge: SECOND },
   browser: true,
-  measure: (_rounds, minutes = LATE) =>
+  measure: ({ minutes, checkpointAge }) =>
     withSite(async (context, url) => {
-      const first = Math.max(EVERY, minutes * MINUTE - EVERY)
+      const first = Math.max(checkpointAge, minutes * MINUTE - checkpointAge)
       // A tab of the site that runs nothing, for its storage.
       const storage = context.pages()[0]!
       await storage.goto(`${url}sandbox/manifest.json`)
@@ -49,10 +51,10 @@ export const bench: Bench = {
       for (; stored === null || stored.now < first; stored = await storedCheckpoint(storage, EXAM))
         await storage.waitForTimeout(250)
       await replayed.page.close()
-      const typical = await openAt(stored.now + EVERY / 2)
+      const typical = await openAt(stored.now + checkpointAge / 2)
       await typical.page.close()
       // The worst case: the tab was closed just before the next checkpoint.
-      const { page, seconds } = await openAt(stored.now + EVERY)
+      const { page, seconds } = await openAt(stored.now + checkpointAge)
       const usage = await usageOf(context)
       const points = await handIn(page)
       if (minutes === LATE && points !== '44 of 44') throw new Error(`the resumed exam has earned ${points} points`)

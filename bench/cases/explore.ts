@@ -17,12 +17,11 @@ import { byTurns } from '../kit/rounds.ts'
 import { direct, type Direct } from '../labs/world.ts'
 
 const LAB = path.join(ROOT, 'tests/checks/explore/labs/lost-event')
-const BRANCHES = 30
 const EVERYTHING = 10_000
 /** The reordering that the planted bug needs. It is reported together with the crash that it also needs. */
 const PLANTED = /"connected" of orders to shipping .* comes after "connected" of orders to store/
 
-export const bench: Bench = {
+export const bench: Bench<{ branches: number; searched: number }> = {
   name: 'explore',
   measures:
     'branches a second of an exploration of a lab of three (one crash, one reordering), one sandbox; and until the planted bug is found',
@@ -31,8 +30,10 @@ export const bench: Bench = {
   better: 'more',
   budget: { text: 'found in 60 s', met: (line) => Number(line['planted_s']) <= 60 },
   rounds: 3,
+  full: { branches: 30, searched: EVERYTHING },
+  short: { branches: 3, searched: 3 },
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const engine = await direct()
     const rate = async (wrap: Wrap, most: number): Promise<number> => {
       const begun = now()
@@ -40,11 +41,11 @@ export const bench: Bench = {
       return coverage.run / ((now() - begun) / 1000)
     }
     const found = await byTurns(
-      rounds,
-      () => rate(asIs, BRANCHES),
-      () => rate(withoutCheckpoints, BRANCHES / 3),
+      plan,
+      () => rate(asIs, plan.branches),
+      () => rate(withoutCheckpoints, plan.branches / 3),
     )
-    return { ...found, extra: await plantedBug(engine) }
+    return { ...found, extra: await plantedBug(engine, plan.searched) }
   },
 }
 
@@ -62,16 +63,17 @@ const withoutCheckpoints: Wrap = (factory) => ({
   },
 })
 
-async function plantedBug(engine: Direct): Promise<Record<string, number>> {
+async function plantedBug(engine: Direct, most: number): Promise<Record<string, number>> {
   const begun = now()
   let planted = Infinity
-  const { coverage, failing } = await run(engine, EVERYTHING, asIs, ({ deviations }) => {
+  const { coverage, failing } = await run(engine, most, asIs, ({ deviations }) => {
     if (deviations.some((one) => PLANTED.test(one.words))) planted = Math.min(planted, now() - begun)
   })
-  if (!Number.isFinite(planted)) throw new Error('the planted bug was not found')
+  const isFound = Number.isFinite(planted)
+  if (!isFound && most === EVERYTHING) throw new Error('the planted bug was not found')
   const { commuting, silent, seen } = coverage.pruned
   return {
-    planted_s: planted / 1000,
+    ...(isFound && { planted_s: planted / 1000 }),
     whole_s: (now() - begun) / 1000,
     branches: coverage.run,
     pruned: commuting + silent + seen,

@@ -4,18 +4,18 @@ import { serve } from '../../src/cli/site/serve.ts'
 import { IMAGE } from '../../src/cli/system/paths.ts'
 import { launch, openPage } from '../browser/launch.ts'
 import { ourFirstVisit, peerFirstAnswer } from '../browser/chromium.ts'
-import { serveOver } from '../browser/network.ts'
+import { serveOver, type Connection } from '../browser/network.ts'
 import { makeSite } from '../browser/site.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { median } from '../kit/line.ts'
 import { byTurns } from '../kit/rounds.ts'
 
 /** A server in a near region, over an ordinary connection. */
-const CONNECTION = { megabitsPerSecond: 20, delayMs: 40 }
+const CONNECTION = { megabitsPerSecond: 20, delayMs: 40, brotliLevel: 11 }
 const NETWORK_BUDGET = 1.5
 const LOCAL_BUDGET = 4
 
-export const bench: Bench = {
+export const bench: Bench<{ connection: Connection }> = {
   name: 'first-visit',
   measures:
     'Chromium, nothing cached, over 20 Mbit/s and 40 ms: from the address to the first HTTP 200 of two services. local_*: from localhost',
@@ -23,18 +23,20 @@ export const bench: Bench = {
   unit: 'ms',
   better: 'less',
   rounds: 5,
+  full: { connection: CONNECTION },
+  short: { connection: { megabitsPerSecond: 1000, delayMs: 0, brotliLevel: 1 } },
   browser: true,
   forHosts: true,
   budget: {
     text: `${NETWORK_BUDGET} times; from localhost ${LOCAL_BUDGET}`,
     met: (line) => times(NETWORK_BUDGET).met(line) && Number(line['local_ratio']) >= LOCAL_BUDGET,
   },
-  async measure(rounds) {
+  async measure(plan) {
     const browser = await launch()
     const root = await makeSite()
     // As `npm start` serves the sandbox.
     const near = await serve({ root: [path.dirname(IMAGE), root], port: 0 })
-    const far = await serveOver(root, CONNECTION)
+    const far = await serveOver(root, plan.connection)
     /** The number of bytes that a visit has fetched until its first response. */
     const fetched: Record<string, number> = {}
     const visitFar = async (side: 'ours' | 'peer', measure: typeof ourFirstVisit): Promise<number> => {
@@ -47,12 +49,12 @@ export const bench: Bench = {
       (await visit(browser, `${near.url}${side}.html`, measure)).fromFirstFetch
     try {
       const network = await byTurns(
-        rounds,
+        plan,
         () => visitFar('ours', ourFirstVisit),
         () => visitFar('peer', peerFirstAnswer),
       )
       const local = await byTurns(
-        rounds,
+        plan,
         () => visitNear('ours', ourFirstVisit),
         () => visitNear('peer', peerFirstAnswer),
       )

@@ -20,11 +20,13 @@ export const bench: Bench = {
   better: 'less',
   budget: { text: '10 ms', met: (line) => line.ours <= 10 },
   rounds: 7,
+  full: {},
+  short: {},
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const python = await benchPython()
     const peer = await startAnew(python)
-    const found = await byTurns(rounds, await putBack(await direct()), peer)
+    const found = await byTurns(plan, await putBack(await direct()), peer)
     return { ...found, extra: { python: python.version } }
   },
 }

@@ -9,11 +9,11 @@ import { writeClass } from '../../tools/grading/write.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
-import { checkNatively } from '../peers/checks.ts'
+import { checkNatively, QUICKEST } from '../peers/checks.ts'
 
 const LESSON = `${ROOT}/lessons/04-resilience/01-timeouts`
 
-export const bench: Bench = {
+export const bench: Bench<{ solutions: number; nativeChecks: string }> = {
   name: 'grade',
   measures:
     '`faultline grade` on a class of 28 who have solved the timeouts lesson, each in their own way (ten checks, two seeds): its whole time, by 28',
@@ -22,9 +22,14 @@ export const bench: Bench = {
   better: 'less',
   budget: times(50),
   rounds: 3,
+  full: { solutions: 28, nativeChecks: '' },
+  short: { solutions: 1, nativeChecks: QUICKEST },
   browser: false,
-  async measure(rounds) {
-    const solved = makeClass([await loadLesson(LESSON)], 80, 1).filter(({ expected }) => expected.is === 'right')
+  async measure({ rounds, solutions, nativeChecks }) {
+    const peer = await checkNatively(await readExported(LESSON, true), nativeChecks)
+    const solved = makeClass([await loadLesson(LESSON)], 80, 1)
+      .filter(({ expected }) => expected.is === 'right')
+      .slice(0, solutions)
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-bench-'))
     try {
       writeClass(path.join(folder, 'class'), solved)
@@ -40,7 +45,6 @@ export const bench: Bench = {
         ours.push((1000 * seconds) / solved.length)
         memory = Math.max(memory, peakMb)
       }
-      const peer = await checkNatively(await readExported(LESSON, true))
       return { ours, peer: [peer], extra: { a_minute: rounded(60_000 / median(ours)), peak_mb: rounded(memory) } }
     } finally {
       fs.rmSync(folder, { recursive: true })

@@ -1,11 +1,11 @@
-import { openBed, ourHops, settleWithSpare, warmed } from '../browser/chromium.ts'
+import { openBed, ourHops, SETTLE_MS, SPARE_MS, warmed } from '../browser/chromium.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { byTurns } from '../kit/rounds.ts'
-import { REQUESTS } from '../labs/hops.ts'
+import { REQUESTS, REQUESTS_AT_ONCE } from '../labs/hops.ts'
 import { startHopsPeer } from '../peers/hops.ts'
 import { benchPython } from '../peers/python.ts'
 
-export const bench: Bench = {
+export const bench: Bench<{ requests: number; settleMs: number; spareMs: number }> = {
   name: 'hops-chromium',
   measures:
     'HTTP hops per second through orders -> payments in Chromium, 100 requests in flight (log, decoding and all)',
@@ -16,20 +16,22 @@ export const bench: Bench = {
   // The peer has two cores, and its busier process does two thirds of the work. So this is a match per core.
   budget: times(0.67),
   rounds: 5,
+  full: { requests: REQUESTS, settleMs: SETTLE_MS, spareMs: SPARE_MS },
+  short: { requests: REQUESTS_AT_ONCE, settleMs: 0, spareMs: 0 },
   browser: true,
-  async measure(rounds) {
+  async measure(plan) {
     const python = await benchPython()
     const bed = await openBed()
-    const page = await warmed(await bed.open('ours'))
+    const page = await warmed(await bed.open('ours'), plan.settleMs)
     // The first run also starts the spare engine. After that, the page is idle.
     await ourHops(page, 100)
-    await settleWithSpare(page)
+    await page.waitForTimeout(plan.spareMs)
     const peer = await startHopsPeer(python)
     try {
       const found = await byTurns(
-        rounds,
-        () => ourHops(page, REQUESTS),
-        () => peer.hopsPerSecond(REQUESTS),
+        plan,
+        () => ourHops(page, plan.requests),
+        () => peer.hopsPerSecond(plan.requests),
       )
       return { ...found, extra: { python: python.version } }
     } finally {

@@ -4,11 +4,11 @@ import { median, rounded } from '../kit/line.ts'
 import { metered, processorMs } from '../kit/processor.ts'
 import { byTurns } from '../kit/rounds.ts'
 import { hopsPerSecond } from '../labs/drive.ts'
-import { REQUESTS, WARM_UP } from '../labs/hops.ts'
+import { REQUESTS, REQUESTS_AT_ONCE, WARM_UP } from '../labs/hops.ts'
 import { startHopsPeer } from '../peers/hops.ts'
 import { benchPython } from '../peers/python.ts'
 
-export const bench: Bench = {
+export const bench: Bench<{ requests: number }> = {
   name: 'hops-node',
   measures: 'HTTP hops per second through orders -> payments in Node, 100 requests in flight (log, decoding and all)',
   against:
@@ -17,8 +17,10 @@ export const bench: Bench = {
   better: 'more',
   budget: { text: "the peer's processor time", met: (line) => Number(line['ratio_per_core']) >= 1 },
   rounds: 5,
+  full: { requests: REQUESTS },
+  short: { requests: REQUESTS_AT_ONCE },
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const python = await benchPython()
     const runtime = createNodeRuntime()
     await runtime.warm()
@@ -26,15 +28,15 @@ export const bench: Bench = {
     try {
       const used = { ours: [] as number[], peer: [] as number[] }
       const found = await byTurns(
-        rounds,
+        plan,
         () =>
           metered(
             used.ours,
             () => processorMs('self'),
-            REQUESTS + WARM_UP,
-            () => hopsPerSecond(runtime, REQUESTS),
+            plan.requests + WARM_UP,
+            () => hopsPerSecond(runtime, plan.requests),
           ),
-        () => metered(used.peer, peer.processorMs, REQUESTS + WARM_UP, () => peer.hopsPerSecond(REQUESTS)),
+        () => metered(used.peer, peer.processorMs, plan.requests + WARM_UP, () => peer.hopsPerSecond(plan.requests)),
       )
       return {
         ...found,

@@ -13,9 +13,7 @@ import { benchPython } from '../peers/python.ts'
 import { freePort } from '../peers/uvicorn.ts'
 import { published } from './host-start.ts'
 
-const REQUESTS = 500
-
-export const bench: Bench = {
+export const bench: Bench<{ requests: number }> = {
   name: 'host-hops',
   measures:
     'HTTP hops per second through a real port of a host and orders -> payments, 100 requests at a time, in real time',
@@ -24,8 +22,10 @@ export const bench: Bench = {
   better: 'more',
   budget: null,
   rounds: 5,
+  full: { requests: 500 },
+  short: { requests: REQUESTS_AT_ONCE },
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const python = await benchPython()
     const session = new Session(createNodeRuntime())
     const port = await freePort()
@@ -38,11 +38,12 @@ export const bench: Bench = {
     await untilAnswer(url)
     try {
       const used = { ours: [] as number[], peer: [] as number[] }
-      const ours = async (): Promise<number> => (2 * REQUESTS) / (await load(url, REQUESTS, REQUESTS_AT_ONCE, agent))
+      const ours = async (): Promise<number> =>
+        (2 * plan.requests) / (await load(url, plan.requests, REQUESTS_AT_ONCE, agent))
       const found = await byTurns(
-        rounds,
-        () => metered(used.ours, () => processorMs('self'), REQUESTS, ours),
-        () => metered(used.peer, peer.processorMs, REQUESTS + WARM_UP, () => peer.hopsPerSecond(REQUESTS)),
+        plan,
+        () => metered(used.ours, () => processorMs('self'), plan.requests, ours),
+        () => metered(used.peer, peer.processorMs, plan.requests + WARM_UP, () => peer.hopsPerSecond(plan.requests)),
       )
       return {
         ...found,

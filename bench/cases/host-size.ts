@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { packHost } from '../../tools/host.ts'
-import { PACKAGE } from '../../tools/host/package.ts'
+import { pack } from '../../tools/host/pack.ts'
+import { makePackage } from '../../tools/host/package.ts'
 import { listFiles } from '../../src/cli/system/files.ts'
 import { CACHE } from '../../src/cli/system/paths.ts'
 import type { Bench } from '../kit/bench.ts'
@@ -9,7 +9,7 @@ import type { Bench } from '../kit/bench.ts'
 const sizeOf = (folder: string): number =>
   listFiles(folder).reduce((sum, name) => sum + fs.statSync(path.join(folder, name)).size, 0) / 1e6
 
-export const bench: Bench = {
+export const bench: Bench<{ image: boolean }> = {
   name: 'host-size',
   measures: 'the package faultline-host as npm fetches it; `unpacked_mb`, and `programs_mb` of that',
   against: 'nothing',
@@ -17,13 +17,16 @@ export const bench: Bench = {
   better: 'less',
   budget: null,
   rounds: 1,
+  full: { image: true },
+  short: { image: false },
   browser: false,
-  async measure() {
-    const file = await packHost(path.join(CACHE, 'bench'))
+  async measure({ image }) {
+    const folder = await makePackage(path.join(CACHE, 'bench', 'faultline-host'), { image })
+    const file = await pack(folder, path.join(CACHE, 'bench'))
     return {
       ours: [fs.statSync(file).size / 1e6],
       peer: [],
-      extra: { unpacked_mb: sizeOf(PACKAGE), programs_mb: sizeOf(path.join(PACKAGE, 'dist')) },
+      extra: { unpacked_mb: sizeOf(folder), programs_mb: sizeOf(path.join(folder, 'dist')) },
     }
   },
 }

@@ -22,8 +22,10 @@ export const bench: Bench = {
   better: 'less',
   budget: null,
   rounds: 5,
+  full: {},
+  short: {},
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const python = await benchPython()
     const ports = { orders: await freePort(), payments: await freePort() }
     const folder = path.join(CACHE, 'bench', 'host')
@@ -55,7 +57,7 @@ export const bench: Bench = {
           },
         }
       })
-    const found = await byTurns(rounds, ours, peer)
+    const found = await byTurns(plan, ours, peer)
     return {
       ...found,
       extra: {

@@ -20,7 +20,7 @@ const PROBED = {
   ),
 }
 
-export const bench: Bench = {
+export const bench: Bench<{ virtualMs: number }> = {
   name: 'idle',
   measures: 'one virtual hour of a lab of two services after a last request',
   against: 'the hour itself',
@@ -31,15 +31,17 @@ export const bench: Bench = {
     met: (line) => IDLE.met(line) && Number(line['wall_ms_with_healthchecks']) <= PROBED_MS,
   },
   rounds: 5,
+  full: { virtualMs: HOUR_MS },
+  short: { virtualMs: 20_000 },
   browser: false,
-  async measure(rounds) {
+  async measure({ rounds, virtualMs }) {
     const engine = await direct()
-    const ours = await hours(engine, PAIR, rounds)
-    const four = await hours(engine, FOUR, rounds, 'http://gateway:8000/1')
-    const probed = await hours(engine, PROBED, 1)
+    const ours = await hours(engine, virtualMs, PAIR, rounds)
+    const four = await hours(engine, virtualMs, FOUR, rounds, 'http://gateway:8000/1')
+    const probed = await hours(engine, virtualMs, PROBED, 1)
     return {
       ours,
-      peer: [HOUR_MS],
+      peer: [virtualMs],
       extra: {
         wall_ms: rounded(median(ours)),
         wall_ms_of_four: rounded(median(four)),
@@ -55,6 +57,7 @@ export const bench: Bench = {
  */
 async function hours(
   engine: Direct,
+  virtualMs: number,
   files: Record<string, string>,
   rounds: number,
   url = 'http://orders:8001/orders/1',
@@ -64,7 +67,7 @@ async function hours(
   for (let round = 0; round < rounds; round++) {
     if ((await ask(world, url)) !== 200) throw new Error('the lab does not answer')
     const begun = now()
-    await world.runUntil(world.now + HOUR_MS * 1e6)
+    await world.runUntil(world.now + virtualMs * 1e6)
     taken.push(now() - begun)
   }
   world.dispose()

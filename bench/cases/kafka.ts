@@ -1,16 +1,16 @@
-import { busBench } from '../kit/bus.ts'
+import { busBench, type BusSizes } from '../kit/bus.ts'
 import type { Bench } from '../kit/bench.ts'
 
 /**
  * A topic with a consumer group: first send_and_wait, getone and commit for single messages, then batches of a hundred,
  * as producers and consumers make them.
  */
-const PROGRAM = `import asyncio
+const program = ({ singles, batches }: BusSizes): string => `import asyncio
 import os
 
 from aiokafka import AIOKafkaConsumer, AIOKafkaProducer
 
-ONE, BATCHES, BATCH = 1500, 60, 100
+ONE, BATCHES, BATCH = ${singles}, ${batches}, 100
 BOOTSTRAP = os.environ['KAFKA_BOOTSTRAP']
 
 
@@ -55,7 +55,7 @@ async def main():
 asyncio.run(main())
 `
 
-export const bench: Bench = busBench('kafka', PROGRAM, {
+export const bench: Bench = busBench('kafka', program, {
   client: 'aiokafka',
   batch: 'a hundred sends gathered, getmany, one commit',
 })

@@ -1,10 +1,14 @@
-import { DIST } from '../../src/cli/system/paths.ts'
+import fs from 'node:fs'
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { CACHE, DIST } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
 import { launch } from '../browser/launch.ts'
 import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
 import { PATIENCE_MS } from '../kit/patience.ts'
 import { inProcessorTime, type TraceEvent } from '../kit/processor-time.ts'
+import { MissingPeer } from '../peers/missing.ts'
 import { freePort } from '../peers/uvicorn.ts'
 
 /**
@@ -48,9 +52,11 @@ export const bench: Bench = {
   better: 'more',
   budget: { text: '95', met: (line) => line.ours >= BUDGET },
   rounds: 3,
+  full: {},
+  short: {},
   browser: true,
   forHosts: true,
-  async measure(rounds) {
+  async measure({ rounds }) {
     const lighthouse = await load()
     const server = await serve({ root: DIST, port: 0 })
     try {
@@ -80,16 +86,15 @@ export const bench: Bench = {
 }
 
 async function load(): Promise<Lighthouse> {
-  try {
-    const parts = await Promise.all(
-      ['index', 'runner', 'config/config'].map((name) => import(`lighthouse/core/${name}.js`) as Promise<object>),
-    )
-    return Object.assign({}, ...parts.toReversed()) as Lighthouse
-  } catch {
-    throw new Error(
-      'Lighthouse is not there, as nothing else needs it. This fetches it and leaves package.json as it is:\n  npm install --no-save lighthouse@12.8.2',
-    )
-  }
+  const core = path.join(CACHE, 'bench/lighthouse/node_modules/lighthouse/core')
+  if (!fs.existsSync(core))
+    throw new MissingPeer('Lighthouse is not installed: npm install --prefix .cache/bench/lighthouse lighthouse@12.8.2')
+  const parts = await Promise.all(
+    ['index', 'runner', 'config/config'].map(
+      (name) => import(`${pathToFileURL(core).href}/${name}.js`) as Promise<object>,
+    ),
+  )
+  return Object.assign({}, ...parts.toReversed()) as Lighthouse
 }
 
 /**

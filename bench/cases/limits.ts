@@ -1,5 +1,5 @@
 import { folder } from '../../tests/cli/faultline.ts'
-import type { Bench, Line, Rounds } from '../kit/bench.ts'
+import type { Bench, Line, Rounds, Turns } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
 import { take, type Taken } from '../limits/command.ts'
 import type { Row } from '../limits/row.ts'
@@ -7,9 +7,16 @@ import { ROWS } from '../limits/rows.ts'
 
 const MINUTE = ['run', '.', '--for', '60s']
 
+/** The sizes that are measured besides the usual one. */
+interface Sizes {
+  ten: number | null
+  past: number | null
+}
+
 /** Measures a lab of the usual size, one ten times as large, and one beyond its limit. */
-export function limitBench(name: string): Bench {
+export function limitBench(name: string): Bench<Sizes> {
   const row = ROWS.find((one) => one.name === name)!
+  const [, ten, past] = row.sizes
   return {
     name: `limits-${name}`,
     measures: `processor time of a whole command: ${row.what}`,
@@ -18,29 +25,35 @@ export function limitBench(name: string): Bench {
     better: 'less',
     budget: row.past ? { text: 'told', met: (line) => line['past_told'] === 'yes' } : null,
     rounds: 1,
+    full: { ten, past },
+    short: { ten: null, past: null },
     browser: false,
     table,
-    measure: (rounds) => measure(row, rounds),
+    measure: (plan) => measure(row, plan),
   }
 }
 
-async function measure(row: Row, rounds: number): Promise<Rounds> {
-  const [usual, ten, past] = row.sizes
-  const taken: { usual: Taken; ten: Taken }[] = []
-  for (let round = 0; round < rounds; round++) taken.push({ usual: await done(row, usual), ten: await done(row, ten) })
-  const middle = (size: 'usual' | 'ten', what: (one: Taken) => number): number =>
-    rounded(median(taken.map((one) => what(one[size]))))
+async function measure(row: Row, { rounds, ten, past }: Turns & Sizes): Promise<Rounds> {
+  const [usual] = row.sizes
+  const taken: { usual: Taken[]; ten: Taken[] } = { usual: [], ten: [] }
+  for (let round = 0; round < rounds; round++) {
+    taken.usual.push(await done(row, usual))
+    if (ten !== null) taken.ten.push(await done(row, ten))
+  }
+  const middle = (size: 'usual' | 'ten', what: (one: Taken) => number): number => rounded(median(taken[size].map(what)))
   const beyond = past === null ? null : await lab(row, past)
   return {
-    ours: taken.map((one) => seconds(one.usual)),
+    ours: taken.usual.map(seconds),
     peer: [],
     extra: {
       what: row.what,
       usual: sized(row, usual),
       usual_mb: middle('usual', ({ mb }) => mb),
-      ten_times: sized(row, ten),
-      ten_times_s: middle('ten', seconds),
-      ten_times_mb: middle('ten', ({ mb }) => mb),
+      ...(ten !== null && {
+        ten_times: sized(row, ten),
+        ten_times_s: middle('ten', seconds),
+        ten_times_mb: middle('ten', ({ mb }) => mb),
+      }),
       ...(beyond && {
         past: sized(row, past!),
         past_s: rounded(beyond.wallS),
@@ -72,7 +85,9 @@ async function lab(row: Row, size: number): Promise<Taken> {
 
 function table(lines: Line[]): string {
   const took = (line: Line, size: string, s: unknown): string =>
-    `${String(line[size])}: ${(s as number).toFixed(1)} s, ${Math.round(line[`${size}_mb`] as number)} MB`
+    line[size] === undefined
+      ? ''
+      : `${String(line[size])}: ${(s as number).toFixed(1)} s, ${Math.round(line[`${size}_mb`] as number)} MB`
   const beyond = (line: Line): string =>
     line['past'] === undefined
       ? ''

@@ -11,7 +11,6 @@ import { median, rounded } from '../kit/line.ts'
 import { PATIENCE_MS } from '../kit/patience.ts'
 
 const BUDGET_MS = 100
-const EVENTS = 4000
 const FIRST = '#/lesson/01-rest-apis/01-first-endpoint'
 const PANELS = { requests: 'Alt+1', logs: 'Alt+2', events: 'Alt+3' }
 
@@ -22,14 +21,15 @@ interface Load {
   run(page: Page): Promise<void>
 }
 
-const BUSY: Load[] = Object.entries(PANELS).map(([panel, key]) => ({
-  name: `busy_${panel}`,
-  async open(page) {
-    await openBusyLab(page)
-    await page.keyboard.press(key)
-  },
-  run: (page) => runUntilEvents(page, EVENTS, { timeout: PATIENCE_MS }),
-}))
+const busy = (events: number): Load[] =>
+  Object.entries(PANELS).map(([panel, key]) => ({
+    name: `busy_${panel}`,
+    async open(page) {
+      await openBusyLab(page)
+      await page.keyboard.press(key)
+    },
+    run: (page) => runUntilEvents(page, events, { timeout: PATIENCE_MS }),
+  }))
 const BROKEN: Load[] = TROUBLES.map((trouble) => ({
   name: trouble.name.replaceAll(/\W+/g, '_'),
   async open(page) {
@@ -40,7 +40,7 @@ const BROKEN: Load[] = TROUBLES.map((trouble) => ({
   run: (page) => runTrouble(page, trouble),
 }))
 
-export const bench: Bench = {
+export const bench: Bench<{ loads: Load[] }> = {
   name: 'main-thread',
   measures:
     "the longest task of the page's own thread, in ms of its time, with busy and broken services: of each the median, of those the worst",
@@ -49,13 +49,15 @@ export const bench: Bench = {
   better: 'less',
   budget: { text: '100 ms', met: (line) => line.ours <= BUDGET_MS },
   rounds: 3,
+  full: { loads: [...busy(4000), ...BROKEN] },
+  short: { loads: [busy(200)[0]!, BROKEN[0]!] },
   browser: true,
-  async measure(rounds) {
+  async measure({ rounds, loads }) {
     const server = await serve({ root: DIST, port: 0 })
     const browser = await launch()
     try {
       const each: Record<string, number> = {}
-      for (const load of [...BUSY, ...BROKEN]) {
+      for (const load of loads) {
         const found: number[] = []
         for (let round = 0; round < rounds; round++) found.push(await longestOf(browser, server.url, load))
         each[load.name] = rounded(median(found))

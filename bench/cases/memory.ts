@@ -13,9 +13,10 @@ interface Memory {
   eachFurther: number
 }
 
-const memoryOf = (file: string): Promise<Memory> => jsonOf<Memory>(path.join(ROOT, 'bench', file), [], ['--expose-gc'])
+const memoryOf = (file: string, args: string[]): Promise<Memory> =>
+  jsonOf<Memory>(path.join(ROOT, 'bench', file), args, ['--expose-gc'])
 
-export const bench: Bench = {
+export const bench: Bench<{ peerInstances: number }> = {
   name: 'memory',
   measures:
     'resident memory of each service of a running lab of four in Node: over the engine before its first interpreter, so with the memory image that all share',
@@ -24,15 +25,16 @@ export const bench: Bench = {
   better: 'less',
   budget: { text: '100 MB, lab 600 MB', met: (line) => line.ours <= 100 && Number(line['lab_mb']) <= 600 },
   rounds: 3,
+  full: { peerInstances: FOUR_SERVICES },
+  short: { peerInstances: 2 },
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const ours: Memory[] = []
     const peer: Memory[] = []
     const found = await byTurns(
-      rounds,
+      { ...plan, warmUp: false },
       () => perService('labs/memory-ours.ts', ours),
-      () => perService('peers/memory-pyodide.ts', peer),
-      false,
+      () => perService('peers/memory-pyodide.ts', peer, String(plan.peerInstances)),
     )
     const middle = (of: Memory[], key: keyof Memory): number => rounded(median(of.map((one) => one[key])))
     const perOne = middle(ours, 'perService')
@@ -50,8 +52,8 @@ export const bench: Bench = {
   },
 }
 
-async function perService(file: string, found: Memory[]): Promise<number> {
-  const memory = await memoryOf(file)
+async function perService(file: string, found: Memory[], ...args: string[]): Promise<number> {
+  const memory = await memoryOf(file, args)
   found.push(memory)
   return memory.perService
 }

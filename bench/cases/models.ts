@@ -32,7 +32,7 @@ async def predict(number: int):
 /** The real packages, as the tests' models were recorded with. */
 const PACKAGES = ['onnxruntime==1.30.0', 'numpy==2.4.6']
 
-export const bench: Bench = {
+export const bench: Bench<{ requests: number }> = {
   name: 'models',
   measures:
     'predictions per second through HTTP: a service that runs a small model for each request, 100 at a time, in Node (log, decoding and all)',
@@ -41,8 +41,10 @@ export const bench: Bench = {
   better: 'more',
   budget: times(0.6),
   rounds: 5,
+  full: { requests: REQUESTS },
+  short: { requests: REQUESTS_AT_ONCE },
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const python = await benchPython(PACKAGES)
     const runtime = createNodeRuntime()
     await runtime.warm()
@@ -56,11 +58,11 @@ export const bench: Bench = {
     try {
       await untilAnswer(url)
       const found = await byTurns(
-        rounds,
-        () => ours(runtime),
+        plan,
+        () => ours(runtime, plan.requests),
         async () => {
           await load(url, WARM_UP, REQUESTS_AT_ONCE, agent)
-          return REQUESTS / (await load(url, REQUESTS, REQUESTS_AT_ONCE, agent))
+          return plan.requests / (await load(url, plan.requests, REQUESTS_AT_ONCE, agent))
         },
       )
       return { ...found, extra: { python: python.version } }
@@ -72,7 +74,7 @@ export const bench: Bench = {
   },
 }
 
-async function ours(runtime: SandboxRuntime): Promise<number> {
+async function ours(runtime: SandboxRuntime, requests: number): Promise<number> {
   const files = {
     'compose.yaml':
       'services:\n  web:\n    build: .\n    command: uvicorn main:app --host 0.0.0.0 --port 8000 --http h11\n',
@@ -86,8 +88,8 @@ async function ours(runtime: SandboxRuntime): Promise<number> {
     keepInFlight(followed, name, count, (i) => `http://web:8000/predict/${i}`)
   await send('warm', WARM_UP)
   const begun = performance.now()
-  await send('timed', REQUESTS)
+  await send('timed', requests)
   const seconds = (performance.now() - begun) / 1000
   await followed.run.stop()
-  return REQUESTS / seconds
+  return requests / seconds
 }

@@ -9,10 +9,9 @@ import { median, rounded } from '../kit/line.ts'
 import { FOUR } from '../labs/four.ts'
 import { direct } from '../labs/world.ts'
 
-const SECONDS = 600
 const MOMENTS = 100
 
-export const bench: Bench = {
+export const bench: Bench<{ seconds: number; returns: number }> = {
   name: 'moments',
   measures: `a run of three services, ten minutes with one request a second: returning to ${MOMENTS} random moments (p95)`,
   against: 'the same moments by playing the run again from its beginning (p95 of five)',
@@ -23,15 +22,17 @@ export const bench: Bench = {
     met: (line) => Number(line['near_ms']) <= 200 && line.ours <= 2000 && Number(line['checkpoints_mb']) <= 500,
   },
   rounds: 1,
+  full: { seconds: 600, returns: MOMENTS },
+  short: { seconds: 5, returns: 2 },
   browser: false,
-  async measure() {
+  async measure({ seconds, returns }) {
     const { pool, world: makeWorld } = await direct()
     await pool.prepare(3)
-    const world = makeWorld(lab())
-    const { travel, hash, share } = await tenMinutes(world)
+    const world = makeWorld(lab(seconds))
+    const { travel, hash, share } = await watch(world, seconds)
     const commands = world.recorded()
     // The same moments in each run.
-    const moments = Array.from({ length: MOMENTS }, (_, i) => (((i + 1) * 0.618034) % 1) * SECONDS * 1e9)
+    const moments = Array.from({ length: returns }, (_, i) => (((i + 1) * 0.618034) % 1) * seconds * 1e9)
     const go = async (t: number, known = Infinity) => {
       const begun = now()
       await travel.goTo({ t, commands: commands.filter((command) => command.t <= t), known }, () => Promise.resolve())
@@ -46,7 +47,7 @@ export const bench: Bench = {
       near!.push(await go(t))
     }
     for (const t of moments.slice(0, 5)) peer!.push(await go(t, 0))
-    await go(SECONDS * 1e9)
+    await go(seconds * 1e9)
     if (world.log.hash() !== hash) throw new Error('after the returns the run has another hash')
     return {
       ours: [p95(ours!)],
@@ -65,7 +66,7 @@ export const bench: Bench = {
 const p95 = (times: readonly number[]): number => times.toSorted((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1]!
 
 /** A lab in which the gateway calls orders, which calls payments. */
-function lab(): RunRequest {
+function lab(seconds: number): RunRequest {
   const files = Object.fromEntries(Object.entries(FOUR).filter(([path]) => !path.startsWith('stock/')))
   files['compose.yaml'] = FOUR['compose.yaml']!.replace(/ {2}stock:\n(?: {4}.*\n)+/, '').replace(
     '[orders, stock]',
@@ -75,7 +76,7 @@ function lab(): RunRequest {
     ", 'stock': stock.json()",
     '',
   )
-  const commands = Array.from({ length: SECONDS - 2 }, (_, i): TimedCommand => ({
+  const commands = Array.from({ length: seconds - 2 }, (_, i): TimedCommand => ({
     t: (i + 2) * 1e9,
     step: 0,
     command: get(`${i}`, `http://gateway:8000/${i}`),
@@ -83,14 +84,14 @@ function lab(): RunRequest {
   return runRequest(files, { commands })
 }
 
-/** Runs ten minutes as if somebody watched in real time, but skips the time in which the lab would be idle. */
-async function tenMinutes(world: World): Promise<{ travel: TimeTravel; hash: string; share: number }> {
+/** Runs the lab as if somebody watched in real time, but skips the time in which the lab would be idle. */
+async function watch(world: World, seconds: number): Promise<{ travel: TimeTravel; hash: string; share: number }> {
   let rested = 0
   const travel = new TimeTravel(world, () => now() + rested)
   let kept = 0
   travel.begin()
   await world.boot()
-  for (let second = 1; second <= SECONDS; second++) {
+  for (let second = 1; second <= seconds; second++) {
     const begun = now()
     await world.runUntil(second * 1e9)
     const worked = now() - begun
@@ -100,5 +101,5 @@ async function tenMinutes(world: World): Promise<{ travel: TimeTravel; hash: str
     kept += all - worked
     rested += Math.max(0, 1000 - all)
   }
-  return { travel, hash: world.log.hash(), share: kept / (SECONDS * 1000) }
+  return { travel, hash: world.log.hash(), share: kept / (seconds * 1000) }
 }

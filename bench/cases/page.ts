@@ -22,6 +22,8 @@ export const bench: Bench = {
   better: 'less',
   budget: { text: '250 kB', met: (line) => line.ours <= BUDGET_KB },
   rounds: 1,
+  full: {},
+  short: {},
   browser: true,
   async measure() {
     const server = await serve({ root: DIST, port: 0 })

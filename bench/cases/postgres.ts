@@ -1,22 +1,18 @@
 import path from 'node:path'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { prepare, Servers } from '../../tools/conformance/servers/pool.ts'
-import { parityPython } from '../../tools/parity/cpython.ts'
+import { Servers } from '../../tools/conformance/servers/pool.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { jsonOf } from '../kit/child.ts'
 import { median, rounded } from '../kit/line.ts'
 import { byTurns } from '../kit/rounds.ts'
 import { firstAnswer, requestsPerSecond } from '../labs/drive.ts'
+import { REQUESTS_AT_ONCE } from '../labs/hops.ts'
 import { SHOP } from '../labs/postgres.ts'
 import { startShop } from '../peers/postgres.ts'
+import { realPython, realServer } from '../peers/real.ts'
 
-const TRANSACTIONS = 1000
-const say = (text: string): void => {
-  process.stderr.write(`  ${text}\n`)
-}
-
-export const bench: Bench = {
+export const bench: Bench<{ transactions: number }> = {
   name: 'postgres',
   measures:
     "transactions per second through FastAPI, SQLAlchemy and psycopg to the lab's PostgreSQL in Node, 100 requests in flight",
@@ -25,11 +21,12 @@ export const bench: Bench = {
   better: 'more',
   budget: times(0.5),
   rounds: 3,
+  full: { transactions: 1000 },
+  short: { transactions: REQUESTS_AT_ONCE },
   browser: false,
-  async measure(rounds) {
-    const side = prepare('postgres', say)
-    if ('missing' in side) throw new Error(`there is nothing to measure against: ${side.missing}`)
-    const python = await parityPython(say)
+  async measure(plan) {
+    const side = realServer('postgres')
+    const python = await realPython()
     const servers = new Servers()
     const runtime = createNodeRuntime()
     try {
@@ -37,12 +34,12 @@ export const bench: Bench = {
       const starts: number[] = []
       const found = await startShop(python, servers, (peer) =>
         byTurns(
-          rounds,
+          plan,
           async () => {
             starts.push(await firstAnswer(runtime, SHOP))
-            return requestsPerSecond(runtime, SHOP, TRANSACTIONS)
+            return requestsPerSecond(runtime, SHOP, plan.transactions)
           },
-          () => peer.transactionsPerSecond(TRANSACTIONS),
+          () => peer.transactionsPerSecond(plan.transactions),
         ),
       )
       const memory = await jsonOf<{ server: number; connection: number }>(
@@ -53,7 +50,7 @@ export const bench: Bench = {
       return {
         ...found,
         extra: {
-          first_answer_ms: rounded(median(starts.slice(1))),
+          first_answer_ms: rounded(median(starts.slice(-plan.rounds))),
           coldest_answer_ms: rounded(starts[0]!),
           server_mb: rounded(memory.server),
           connection_mb: rounded(memory.connection),

@@ -1,13 +1,13 @@
-import { busBench } from '../kit/bus.ts'
+import { busBench, type BusSizes } from '../kit/bus.ts'
 import type { Bench } from '../kit/bench.ts'
 
 /** A stream with a consumer group: XADD, XREADGROUP and XACK, for single messages and in batches of a hundred. */
-const PROGRAM = `import asyncio
+const program = ({ singles, batches }: BusSizes): string => `import asyncio
 import os
 
 import redis.asyncio
 
-ONE, BATCHES, BATCH = 1500, 60, 100
+ONE, BATCHES, BATCH = ${singles}, ${batches}, 100
 
 
 async def one_by_one(bus, count):
@@ -52,7 +52,7 @@ async def main():
 asyncio.run(main())
 `
 
-export const bench: Bench = busBench('redis', PROGRAM, {
+export const bench: Bench = busBench('redis', program, {
   client: 'redis-py (asyncio)',
   batch: 'XADD in pipelines of 100, XREADGROUP COUNT 100, one XACK',
 })

@@ -16,8 +16,10 @@ export const bench: Bench = {
   better: 'less',
   budget: { text: '800 MB, a check 5 s', met: (line) => line.ours <= 800 && Number(line['check_s']) <= 5 },
   rounds: 3,
+  full: {},
+  short: {},
   browser: true,
-  measure: (rounds) =>
+  measure: ({ rounds }) =>
     withSite(async (context, url) => {
       const page = context.pages()[0]!
       await page.goto(`${url}#/playground`)

@@ -7,15 +7,23 @@ import { ROOT } from '../../src/cli/system/paths.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { addClass } from '../../tools/school/learners.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
-import type { Bench, Rounds, Size } from '../kit/bench.ts'
+import type { Bench, Rounds } from '../kit/bench.ts'
 import { rounded } from '../kit/line.ts'
+import { MissingPeer } from '../peers/missing.ts'
 import { Learners } from '../school/learners.ts'
 import { Machines } from '../school/machines.ts'
 
 const LESSON = '04-resilience/01-timeouts'
 const SHARE_HANDING_IN = 0.3
 
-export const schoolBench = (database: 'embedded' | 'postgres'): Bench => ({
+interface Sizes {
+  /** The length of each phase. */
+  minutes: number
+  learners: number
+  kills: number
+}
+
+export const schoolBench = (database: 'embedded' | 'postgres'): Bench<Sizes> => ({
   name: `school-${database}`,
   measures: `\`faultline serve\` on ${database === 'embedded' ? 'its embedded database' : 'PostgreSQL'}: the p95 of saving a draft while 1,000 learners save one every ten seconds. Then 300 hand in within a minute: with one worker, with two, and with ten kills`,
   against: 'nothing',
@@ -26,22 +34,24 @@ export const schoolBench = (database: 'embedded' | 'postgres'): Bench => ({
     met: (line) => line.ours < 200 && line['lost'] === 0 && line['doubled'] === 0,
   },
   rounds: 1,
+  full: { minutes: 1, learners: 1000, kills: 10 },
+  short: { minutes: 0.01, learners: 2, kills: 1 },
   browser: false,
-  async measure(_rounds, minutes = 1, size = {}) {
+  async measure(sizes) {
     const missing = database === 'postgres' && whyNoPostgres()
-    if (missing) throw new Error(missing)
+    if (missing) throw new MissingPeer(missing)
     await using made = new AsyncDisposableStack()
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-bench-'))
     made.defer(() => fs.rmSync(folder, { recursive: true }))
     const postgres = database === 'postgres' ? made.adopt(await temporaryPostgres(), (one) => one.end()) : undefined
-    return await measureIn(folder, postgres?.url ?? '', minutes * 60_000, size)
+    return await measureIn(folder, postgres?.url ?? '', sizes)
   },
 })
 
 const p95 = (times: number[]): number => rounded(times.toSorted((a, b) => a - b)[Math.floor(times.length * 0.95)]!)
 
-async function measureIn(folder: string, url: string, ms: number, size: Size): Promise<Rounds> {
-  const { learners: count = 1000, kills = 10 } = size
+async function measureIn(folder: string, url: string, { minutes, learners: count, kills }: Sizes): Promise<Rounds> {
+  const ms = minutes * 60_000
   const course = { title: 'A course', parts: [{ title: 'First', lessons: [`faultline/${LESSON}`] }] }
   fs.mkdirSync(path.join(folder, 'lessons'))
   fs.writeFileSync(path.join(folder, 'lessons/course.yaml'), JSON.stringify(course))

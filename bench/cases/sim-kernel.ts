@@ -11,7 +11,7 @@ interface Kernel {
   perSecond: number
 }
 
-export const bench: Bench = {
+export const bench: Bench<{ requests: number }> = {
   name: 'sim-kernel',
   measures:
     'the kernel alone: microseconds for a request and its answer between two processes that do no work of their own',
@@ -20,11 +20,13 @@ export const bench: Bench = {
   better: 'less',
   budget: null,
   rounds: 3,
+  full: { requests: 100_000 },
+  short: { requests: 200 },
   browser: false,
-  async measure(rounds) {
+  async measure({ rounds, requests }) {
     const found: { plain: Kernel; faulty: Kernel }[] = []
     for (let round = 0; round < rounds; round++) {
-      const lines = (await linesOf(path.join(ROOT, 'bench', 'sim-kernel.ts'), ['100000', '100', '--json'])).map(
+      const lines = (await linesOf(path.join(ROOT, 'bench', 'sim-kernel.ts'), [String(requests), '100', '--json'])).map(
         (line) => JSON.parse(line) as Kernel,
       )
       const plain = lines.find((line) => line.name === 'sim-kernel')

@@ -7,9 +7,7 @@ import { SWITCHES_A_ROUND, SWITCHING } from '../labs/switches.ts'
 import { direct, type Direct } from '../labs/world.ts'
 import { benchPython, type Python } from '../peers/python.ts'
 
-const ROUNDS = 50_000
-
-export const bench: Bench = {
+export const bench: Bench<{ handovers: number }> = {
   name: 'switches',
   measures: 'thread switches per second: two threads that hand a turn to each other through locks, in Node',
   against: 'the same program on CPython, with real threads',
@@ -17,19 +15,20 @@ export const bench: Bench = {
   better: 'more',
   budget: null,
   rounds: 5,
+  full: { handovers: 50_000 },
+  short: { handovers: 2000 },
   browser: false,
-  async measure(rounds) {
+  async measure(plan) {
     const engine = await direct()
     const python = await benchPython()
+    const perSecond = (ms: number): number => (SWITCHES_A_ROUND * plan.handovers * 1000) / ms
     return byTurns(
-      rounds,
-      async () => perSecond((await ours(engine, ROUNDS)) - (await ours(engine, 1))),
-      async () => perSecond(peer(python)),
+      plan,
+      async () => perSecond((await ours(engine, plan.handovers)) - (await ours(engine, 1))),
+      async () => perSecond(peer(python, plan.handovers)),
     )
   },
 }
-
-const perSecond = (ms: number): number => (SWITCHES_A_ROUND * ROUNDS * 1000) / ms
 
 /** Returns the real time (ms) of the whole program. */
 async function ours({ pool, platform }: Direct, count: number): Promise<number> {
@@ -56,8 +55,8 @@ const limitless = (count: number): string =>
     '        if _ % 2000 == 1999: time.sleep(0.001)\n        mine.acquire()\n',
   )
 
-function peer({ command, args, env }: Python): number {
-  const ran = spawnSync(command, [...args, '-c', SWITCHING(ROUNDS)], { encoding: 'utf8', env })
+function peer({ command, args, env }: Python, count: number): number {
+  const ran = spawnSync(command, [...args, '-c', SWITCHING(count)], { encoding: 'utf8', env })
   if (ran.status !== 0) throw new Error(ran.stderr)
   return Number(ran.stdout) * 1000
 }

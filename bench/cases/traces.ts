@@ -7,30 +7,30 @@ import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
 
 const EVENTS = 50_000
-const MANY = 1_000_000
-const STEPS = 120
 const BUDGET_MS = 8
 const FIRST_PAINT_MS = 200
 
-export const bench: Bench = {
+export const bench: Bench<{ events: number; manyEvents: number; steps: number }> = {
   name: 'traces',
   measures: `the panel Traces with ${EVENTS.toLocaleString('en')} events: what a frame takes of the page's thread (p95), while scrolling or while dragging along the time bar, whichever is more`,
   against: 'the budget',
   unit: 'ms',
   better: 'less',
   rounds: 3,
+  full: { events: EVENTS, manyEvents: 1_000_000, steps: 120 },
+  short: { events: 10_000, manyEvents: 10_000, steps: 6 },
   browser: false,
   budget: {
     text: `${BUDGET_MS} ms a frame, first paint ${FIRST_PAINT_MS} ms`,
     met: (line) => line.ours <= BUDGET_MS && Number(line['first_paint_ms']) <= FIRST_PAINT_MS,
   },
-  async measure(rounds) {
+  async measure({ rounds, events, manyEvents, steps }) {
     const harness = await serveHarness()
     const browser = await launch()
     try {
       const figures: Figures[] = []
-      for (let round = 0; round < rounds; round++) figures.push(await look(browser, harness.base, EVENTS))
-      const many = await look(browser, harness.base, MANY)
+      for (let round = 0; round < rounds; round++) figures.push(await look(browser, harness.base, events, steps))
+      const many = await look(browser, harness.base, manyEvents, steps)
       const of = (name: keyof Figures): number => rounded(median(figures.map((one) => one[name])))
       return {
         ours: figures.map(({ scroll, brush }) => Math.max(scroll, brush)),
@@ -57,7 +57,7 @@ interface Figures {
   brush: number
 }
 
-async function look(browser: Browser, base: string, events: number): Promise<Figures> {
+async function look(browser: Browser, base: string, events: number, steps: number): Promise<Figures> {
   const page = await openPage(browser)
   await page.goto(`${base}?events=${events}&atonce=${events}&panel=events&pace=paused`, { waitUntil: 'networkidle' })
   // The panels read a log over several frames.
@@ -68,14 +68,14 @@ async function look(browser: Browser, base: string, events: number): Promise<Fig
   await page.mouse.move(middle + 300, bar)
   await page.mouse.down()
   const brush = await busy(browser, page, 'pointermove', async () => {
-    for (let i = 0; i < STEPS; i++) await page.mouse.move(middle + 300 - 8 * (i < STEPS / 2 ? i : STEPS - i), bar)
+    for (let i = 0; i < steps; i++) await page.mouse.move(middle + 300 - 8 * (i < steps / 2 ? i : steps - i), bar)
   })
   await page.mouse.up()
   await page.getByRole('slider').press('End')
   const [x, y] = await middleOf(page, '[role=tree]')
   await page.mouse.move(x, y)
   const scroll = await busy(browser, page, 'scroll', async () => {
-    for (let i = 0; i < STEPS; i++) await page.mouse.wheel(0, -100)
+    for (let i = 0; i < steps; i++) await page.mouse.wheel(0, -100)
   })
   await page.close()
   process.stderr.write(

@@ -4,19 +4,23 @@ import { editorReady, openFile, openLesson, replaceFile } from '../../tests/brow
 import { DIST, ROOT } from '../../src/cli/system/paths.ts'
 import { serve } from '../../src/cli/site/serve.ts'
 import { launch, openPage } from '../browser/launch.ts'
-import type { Bench } from '../kit/bench.ts'
+import type { Bench, Turns } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
-import { checkNatively } from '../peers/checks.ts'
+import { checkNatively, QUICKEST } from '../peers/checks.ts'
 
 const LESSON = '04-resilience/01-timeouts'
 const FILE = 'orders/main.py'
 const BUDGET_MS = 3000
 /** How many times as long as a later check the first one may take. */
 const FIRST_TIMES = 2
-/** Learners read for at least this long before they act. */
-const READING_MS = 15_000
-/** Learners look up from the keyboard before they press Check. */
-const PAUSE_MS = 4000
+
+interface Sizes {
+  /** Learners read for at least this long before they act. */
+  readingMs: number
+  /** Learners look up from the keyboard before they press Check. */
+  pauseMs: number
+  nativeChecks: string
+}
 
 interface Shown {
   first: number
@@ -34,7 +38,7 @@ interface Checks {
   atOnce: Shown
 }
 
-export const bench: Bench = {
+export const bench: Bench<Sizes> = {
   name: 'verdict',
   measures:
     'the timeouts lesson (two services, 20 runs) in Chromium: from the click on Check, 4 s after an edit, to the whole verdict',
@@ -46,14 +50,17 @@ export const bench: Bench = {
     met: (line) => line.ours <= BUDGET_MS && Number(line['first_times']) <= FIRST_TIMES,
   },
   rounds: 5,
+  full: { readingMs: 15_000, pauseMs: 4000, nativeChecks: '' },
+  short: { readingMs: 0, pauseMs: 0, nativeChecks: QUICKEST },
   browser: true,
-  async measure(rounds) {
+  async measure(plan) {
     const lesson = await readExported(`${ROOT}/lessons/${LESSON}`, true)
-    const { first, later, reopened, atOnce } = await inPage(lesson.files[FILE] as string, rounds)
+    const peer = await checkNatively(lesson, plan.nativeChecks)
+    const { first, later, reopened, atOnce } = await inPage(lesson.files[FILE] as string, plan)
     const ours = later.map(({ whole }) => whole)
     return {
       ours,
-      peer: [await checkNatively(lesson)],
+      peer: [peer],
       extra: {
         first_result_ms: rounded(median(later.map((shown) => shown.first))),
         first_check_ms: rounded(first.whole),
@@ -65,14 +72,14 @@ export const bench: Bench = {
   },
 }
 
-async function inPage(solution: string, rounds: number): Promise<Checks> {
+async function inPage(solution: string, { rounds, readingMs, pauseMs }: Turns & Sizes): Promise<Checks> {
   const server = await serve({ root: DIST, port: 0 })
   const browser = await launch()
   try {
     const page = await openPage(browser, { baseURL: server.url })
     const editAndCheck = async (name: string): Promise<Shown> => {
       await replaceFile(page, `${solution}\n# ${name}\n`)
-      await page.waitForTimeout(PAUSE_MS)
+      await page.waitForTimeout(pauseMs)
       return check(page, name)
     }
     const reopenAndCheck = async (name: string, afterMs: number): Promise<Shown> => {
@@ -82,12 +89,12 @@ async function inPage(solution: string, rounds: number): Promise<Checks> {
       return check(page, name)
     }
     await openLesson(page, `./#/lesson/${LESSON}`)
-    await page.waitForTimeout(READING_MS)
+    await page.waitForTimeout(readingMs)
     await openFile(page, FILE)
     const first = await editAndCheck('first')
     const later: Shown[] = []
     for (let round = 1; round <= rounds; round++) later.push(await editAndCheck(`round ${round}`))
-    const reopened = await reopenAndCheck('reopened', READING_MS)
+    const reopened = await reopenAndCheck('reopened', readingMs)
     return { first, later, reopened, atOnce: await reopenAndCheck('at once', 0) }
   } finally {
     await browser.close()

@@ -2,7 +2,7 @@
  * A benchmark. It measures our side and the peer in the same run, in turns, so that a busy machine slows both. It
  * returns the rounds as measured; line.ts computes medians and the ratio.
  */
-export interface Bench {
+export interface Bench<Sizes extends object = object> {
   name: string
   /** Describes what is measured on our side. */
   measures: string
@@ -12,20 +12,23 @@ export interface Bench {
   better: 'less' | 'more'
   budget: Budget | null
   rounds: number
+  /** How much work a round is: counts, durations, pauses. */
+  full: Sizes
+  /** The smallest sizes that still run both sides, for `--short`. */
+  short: Sizes
   /** The benchmark opens the page, so it needs dist/. */
   browser: boolean
   /** The benchmark measures what visitors from other machines get. */
   forHosts?: boolean
-  /** `minutes`: the length of a sitting, or of each phase in a school, if the command line names one. */
-  measure(rounds: number, minutes?: number, size?: Size): Promise<Rounds>
+  measure(plan: Turns & Sizes): Promise<Rounds>
   /** Formats a separate table for all lines with the same function, if the usual table is not suitable. */
   table?(lines: Line[]): string
 }
 
-/** For a school's benchmark, if the command line names them. */
-export interface Size {
-  learners?: number
-  kills?: number
+export interface Turns {
+  rounds: number
+  /** Whether each side first has a turn that does not count. */
+  warmUp: boolean
 }
 
 export interface Rounds {

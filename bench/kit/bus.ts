@@ -1,28 +1,35 @@
 import path from 'node:path'
 import type { BusSystem } from '../../src/contract/bus.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { prepare, Servers } from '../../tools/conformance/servers/pool.ts'
-import { parityPython } from '../../tools/parity/cpython.ts'
+import { Servers } from '../../tools/conformance/servers/pool.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { busLab, ratesInSandbox, type Rates } from '../labs/bus.ts'
 import { busOnCPython, type BusPeer } from '../peers/bus.ts'
-import type { Bench, Rounds } from './bench.ts'
+import { realPython, realServer } from '../peers/real.ts'
+import type { Bench, Rounds, Turns } from './bench.ts'
 import { jsonOf } from './child.ts'
 import { median, rounded } from './line.ts'
 import { byTurns } from './rounds.ts'
 
-const say = (text: string): void => {
-  process.stderr.write(`  ${text}\n`)
-}
 /** The number of messages in a broker when its memory is measured. */
 const MESSAGES = 10_000
+
+/** How many messages are sent one by one, and how many batches. */
+export interface BusSizes {
+  singles: number
+  batches: number
+}
 
 /**
  * Measures messages per second from produce to consume. `program` (see bench/labs/bus.ts) measures `one` (each message
  * is consumed before the next is produced) and `batch`. The peer is the real server, with the same client on CPython.
  * Additional fields: the batches, and the memory per broker.
  */
-export function busBench(system: BusSystem, program: string, words: { client: string; batch: string }): Bench {
+export function busBench(
+  system: BusSystem,
+  program: (sizes: BusSizes) => string,
+  words: { client: string; batch: string },
+): Bench<BusSizes> {
   return {
     name: system,
     measures: `messages per second from produce to consume, one by one, through the simulated server with ${words.client} in Node (log and all); batch_*: ${words.batch}`,
@@ -31,15 +38,16 @@ export function busBench(system: BusSystem, program: string, words: { client: st
     better: 'more',
     budget: null,
     rounds: 3,
+    full: { singles: 1500, batches: 60 },
+    short: { singles: 10, batches: 1 },
     browser: false,
-    measure: (rounds) => measure(system, busLab(system, program), rounds),
+    measure: (plan) => measure(system, busLab(system, program(plan)), plan),
   }
 }
 
-async function measure(system: BusSystem, files: Record<string, string>, rounds: number): Promise<Rounds> {
-  const side = prepare(system, say)
-  if ('missing' in side) throw new Error(`there is nothing to measure against: ${side.missing}`)
-  const python = await parityPython(say)
+async function measure(system: BusSystem, files: Record<string, string>, turns: Turns): Promise<Rounds> {
+  const side = realServer(system)
+  const python = await realPython()
   const servers = new Servers()
   const runtime = createNodeRuntime()
   const ours: Rates[] = []
@@ -47,12 +55,12 @@ async function measure(system: BusSystem, files: Record<string, string>, rounds:
   try {
     await runtime.warm()
     const found = await byTurns(
-      rounds,
+      turns,
       async () => kept(ours, await ratesInSandbox(runtime, files))['one']!,
       async () => kept(peers, await busOnCPython(python, servers, files)).rates['one']!,
     )
-    // The first result of each is the warm-up.
-    const batch = (of: Rates[]): number => median(of.slice(1).map((rates) => rates['batch']!))
+    // A warm-up does not count.
+    const batch = (of: Rates[]): number => median(of.slice(-turns.rounds).map((rates) => rates['batch']!))
     const memory = await jsonOf<{ idle: number; filled: number }>(
       path.join(ROOT, 'bench', 'labs', 'broker-memory.ts'),
       [system, String(MESSAGES)],

@@ -1,12 +1,10 @@
-/**
- * Measures our side and the peer in turns, `rounds` times, so that other load on the machine affects both. With
- * `warmUp`, the first turn of each does not count.
- */
+import type { Turns } from './bench.ts'
+
+/** Measures our side and the peer in turns, so that other load on the machine affects both. */
 export async function byTurns(
-  rounds: number,
+  { rounds, warmUp }: Turns,
   ours: () => Promise<number>,
   peer: () => Promise<number>,
-  warmUp = true,
 ): Promise<{ ours: number[]; peer: number[] }> {
   const found = { ours: [] as number[], peer: [] as number[] }
   for (let round = warmUp ? -1 : 0; round < rounds; round++) {

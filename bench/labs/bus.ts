@@ -42,10 +42,11 @@ export class Stopwatch {
 export async function ratesInSandbox(runtime: SandboxRuntime, files: Record<string, string>): Promise<Rates> {
   const watch = new Stopwatch()
   const { run, next } = await follow(runtime, runRequest(files, { runId: freshRunId(), virtualTime: 3600 * SECOND }))
-  const printed = async (): Promise<void> => {
-    for (;;) watch.take((await next('stdout', (event) => event.process === 'client')).text)
-  }
-  printed().catch(() => {})
+  // Never matches, and so sees every line, even if several arrive together.
+  next('stdout', ({ process, text }) => {
+    if (process === 'client') watch.take(text)
+    return false
+  }).catch(() => {})
   const ended = next('process.exit', (event) => event.process === 'client')
   run.pace({ mode: 'max' })
   const { code, detail } = await ended

@@ -1,10 +1,9 @@
-import { FOUR_SERVICES } from '../labs/four.ts'
 import { PEER_PY } from './apps.ts'
 import { loadPlainPyodide } from './pyodide.ts'
 
 /**
  * Measures the memory of plain Pyodide instances, each with the same libraries and an app. Runs in a separate process
- * with --expose-gc.
+ * with --expose-gc. Argument: the number of instances, at least two.
  */
 const rss = (): number => {
   globalThis.gc!()
@@ -15,7 +14,7 @@ const { loadPyodide } = await import('pyodide')
 const before = rss()
 let one = before
 const instances: unknown[] = []
-for (let i = 0; i < FOUR_SERVICES; i++) {
+for (let i = 0; i < Number(process.argv[2]); i++) {
   const py = await loadPlainPyodide(loadPyodide)
   if ((await py.runPythonAsync(PEER_PY)) !== 200) throw new Error('plain Pyodide does not answer')
   instances.push(py)

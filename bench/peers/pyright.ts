@@ -1,16 +1,14 @@
-import { spawn, spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { npm } from '../../src/cli/bootstrap/packages.mjs'
-import { CACHE } from '../../src/cli/system/paths.ts'
+import { CACHE, ROOT } from '../../src/cli/system/paths.ts'
 import { initialize } from '../../src/page/ui/editor/python/initialize.ts'
 import { configFor } from '../../src/page/ui/editor/python/settings.ts'
 import type { Python } from './python.ts'
 
-/** Pyright's server for Node, as desktop editors run it. It is fetched once into .cache/bench. */
-const PACKAGE = 'pyright@1.1.414'
 const FOLDER = path.join(CACHE, 'bench', 'pyright')
-const SERVER = path.join(FOLDER, 'node_modules', 'pyright', 'langserver.index.js')
+/** Pyright's server for Node, as desktop editors run it. */
+const SERVER = path.join(ROOT, 'node_modules', 'pyright', 'langserver.index.js')
 
 export interface LanguageServer {
   ask(method: string, params: unknown): Promise<unknown>
@@ -23,7 +21,6 @@ export interface LanguageServer {
 }
 
 export async function startPyrightServer(files: Record<string, string>, python: Python): Promise<LanguageServer> {
-  install()
   const project = path.join(FOLDER, 'project')
   const packages = path.join(project, 'env', 'lib', 'python3.14', 'site-packages')
   fs.rmSync(project, { recursive: true, force: true })
@@ -47,25 +44,6 @@ export async function startPyrightServer(files: Record<string, string>, python: 
   })
   server.tell('initialized', {})
   return server
-}
-
-function install(): void {
-  if (fs.existsSync(SERVER)) return
-  process.stderr.write(`  Fetching ${PACKAGE}, once ...\n`)
-  fs.mkdirSync(FOLDER, { recursive: true })
-  const [command, args, options] = npm([
-    'install',
-    PACKAGE,
-    '--prefix',
-    FOLDER,
-    '--no-save',
-    '--no-audit',
-    '--no-fund',
-    '--loglevel=error',
-  ])
-  const { status, stderr } = spawnSync(command, args, { ...options, encoding: 'utf8' })
-  if (status !== 0)
-    throw new Error(`${PACKAGE}, the peer of this benchmark, could not be fetched: ${stderr.trim().split('\n').at(-1)}`)
 }
 
 interface Message {

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { findPython } from '../../src/cli/bootstrap/python.mjs'
 import { CACHE, LOCK } from '../../src/cli/system/paths.ts'
 import { findPip, lastError, runPip } from '../../src/cli/packages/pip.ts'
+import { MissingPeer } from './missing.ts'
 
 /** CPython with the same versions of FastAPI, uvicorn and HTTPX2 as the sandbox, fetched once into .cache/bench. */
 export interface Python {
@@ -50,7 +51,7 @@ async function install(folder: string, wanted: string[], version: string): Promi
   const result = await runPip(await findPip(), ['install', '--quiet', '--target', folder, ...wanted])
   if (result.code === 0) return
   fs.rmSync(folder, { recursive: true, force: true })
-  throw new Error(
+  throw new MissingPeer(
     `The peer of this benchmark is uvicorn on this machine's CPython (${version}), and pip could not fetch it: ${lastError(result.output)}\n` +
       '  It needs a network once, and a Python that these versions support. PYTHON=/path/to/python3 names another one.',
   )

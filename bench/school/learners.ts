@@ -1,4 +1,5 @@
 import { randomBytes, randomUUID } from 'node:crypto'
+import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { textsOf } from '../../src/contract/files.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
@@ -32,13 +33,14 @@ export class Learners {
   /** Everybody saves a draft every ten seconds, evenly spread, until `work` is done. */
   async whileDrafting<T>(work: () => Promise<T>): Promise<T> {
     const done = new AbortController()
+    const ended = once(done.signal, 'abort')
     const { tokens } = this.#class
     const began = performance.now()
     this.draftTimes = []
     const draft = async (token: string, i: number): Promise<void> => {
       // A slow response makes the next draft late, and that counts too.
       for (let due = began + (i / tokens.length) * DRAFT_EVERY_MS; ; due += DRAFT_EVERY_MS) {
-        await pause(Math.max(0, due - performance.now()))
+        await Promise.race([pause(Math.max(0, due - performance.now())), ended])
         if (done.signal.aborted) return
         await this.#saveDraft(token)
         this.draftTimes.push(performance.now() - due)

@@ -11,6 +11,8 @@ const bench = (better: 'less' | 'more'): Bench => ({
   better,
   budget: times(2),
   rounds: 3,
+  full: {},
+  short: {},
   browser: false,
   measure: () => Promise.reject(new Error('not here')),
 })

@@ -24,7 +24,10 @@ describe('rounds', () => {
       order.push(who)
       return order.length
     }
-    expect(await byTurns(2, turn('ours'), turn('peer'))).toEqual({ ours: [3, 5], peer: [4, 6] })
+    expect(await byTurns({ rounds: 2, warmUp: true }, turn('ours'), turn('peer'))).toEqual({
+      ours: [3, 5],
+      peer: [4, 6],
+    })
     expect(order).toEqual(['ours', 'peer', 'ours', 'peer', 'ours', 'peer'])
   })
 })

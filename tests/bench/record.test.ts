@@ -12,6 +12,8 @@ const bench = (name: string, table?: Bench['table']): Bench => ({
   better: 'less',
   budget: times(2),
   rounds: 3,
+  full: {},
+  short: {},
   browser: false,
   measure: () => Promise.reject(new Error('not here')),
   ...(table ? { table } : {}),

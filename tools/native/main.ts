@@ -7,11 +7,10 @@ import { runRequest } from '../../src/cli/run-request.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { prepare, Servers } from '../conformance/servers/pool.ts'
 import { parityPython } from '../parity/cpython.ts'
-import { findToxiproxy } from '../parity/toxiproxy.ts'
 import { isBus } from '../../src/contract/servers.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { setup } from '../setup.ts'
-import { runNative, type RealResults } from './run.ts'
+import { runNative, whyNotNative, type RealResults } from './run.ts'
 
 /**
  * `npm run native -- [LESSON ...] [--starter] [--json]`: runs the checks of lessons against their solutions (or
@@ -85,9 +84,8 @@ async function main(): Promise<number> {
     allowPositionals: true,
     options: { json: flag, starter: flag, 'as-is': flag },
   })
-  if (process.platform !== 'linux')
-    throw new Error('this needs Linux, where every address of 127.0.0.0/8 is this machine')
-  if (findToxiproxy() === null) throw new Error('the real toxiproxy is not here: it needs Go to be built')
+  const lacking = whyNotNative()
+  if (lacking !== null) throw new Error(lacking)
   if (!values['as-is']) await setup()
   const python = await parityPython(say)
   const servers = new Servers()

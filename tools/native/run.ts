@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from 'node:child_process'
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -21,11 +21,19 @@ export type RealResults = Map<string, { outcome: 'passed' | 'failed' | 'skipped'
 
 let runs = process.pid % 200
 
+/** Returns what this machine lacks for runNative, and how to get it; null if it has everything. */
+export function whyNotNative(): string | null {
+  if (process.platform !== 'linux') return 'this needs Linux, where every address of 127.0.0.0/8 is this machine'
+  if (spawnSync('unshare', ['--user', '--map-root-user', '--mount', 'true']).status !== 0)
+    return 'this needs user namespaces: `unshare --user --map-root-user --mount true` must succeed'
+  return findToxiproxy() === null ? 'the real toxiproxy is not here: install Go, which builds it' : null
+}
+
 /**
  * Runs an exported project without containers: its programs on CPython, the real servers, toxiproxy and the tap between
- * them, and pytest.
+ * them, and pytest. `only` chooses among the checks, as pytest's -k does.
  */
-export async function runNative(one: Exported, python: CPython, servers: Servers): Promise<RealResults> {
+export async function runNative(one: Exported, python: CPython, servers: Servers, only = ''): Promise<RealResults> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'native-'))
   const brokers = one.lab.services.filter(({ broker }) => broker !== undefined)
   try {
@@ -102,7 +110,7 @@ export async function runNative(one: Exported, python: CPython, servers: Servers
               { stdio: 'ignore' },
             ),
           )
-          return await pytest(python, folder)
+          return await pytest(python, folder, only)
         } finally {
           for (const child of children) child.kill('SIGKILL')
           programs.stopAll()
@@ -132,11 +140,23 @@ function write(folder: string, files: Record<string, string>): void {
 const put = (folder: string, name: string, value: unknown): void =>
   fs.writeFileSync(path.join(folder, 'faultline', name), JSON.stringify(value))
 
-async function pytest(python: CPython, folder: string): Promise<RealResults> {
+async function pytest(python: CPython, folder: string, only: string): Promise<RealResults> {
   const report = path.join(folder, 'report.xml')
   const child = spawn(
     python.command,
-    ['-m', 'pytest', 'checks', '-q', `--junitxml=${report}`, '-o', 'junit_family=xunit2', '-p', 'no:cacheprovider'],
+    [
+      '-m',
+      'pytest',
+      'checks',
+      '-q',
+      '-k',
+      only,
+      `--junitxml=${report}`,
+      '-o',
+      'junit_family=xunit2',
+      '-p',
+      'no:cacheprovider',
+    ],
     {
       cwd: folder,
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -1,0 +1,55 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import fs from 'node:fs'
+import path from 'node:path'
+import { text } from 'node:stream/consumers'
+import { expect, it } from 'vitest'
+import { CASES } from '../../bench/cases.ts'
+import type { Line } from '../../bench/kit/bench.ts'
+import { NO_PEER } from '../../bench/peers/missing.ts'
+import { DIST, ROOT } from '../../src/cli/system/paths.ts'
+import type { Ended } from '../cli/faultline.ts'
+
+/** A benchmark's first run also fetches or builds its peer. */
+const HANGS_MS = 600_000
+
+/** With --as-is, because other tests use dist/ meanwhile. */
+async function bench(signal: AbortSignal, ...args: string[]): Promise<Ended> {
+  const env = { ...process.env, NODE_ENV: undefined }
+  const child = spawn(process.execPath, ['bench/main.ts', ...args, '--as-is'], { cwd: ROOT, env, signal })
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
+  return { code: child.exitCode, stdout, stderr }
+}
+
+it.for(Object.keys(CASES))('%s', { timeout: HANGS_MS }, async (name, context) => {
+  if (process.platform !== 'linux') context.skip('needs Linux: memory and processor time are read from /proc')
+  const { code, stdout, stderr } = await bench(context.signal, name, '--short', '--json')
+  if (code === NO_PEER) context.skip(stderr.slice(stderr.indexOf('The peer is missing')).trim())
+  expect(code, stderr).toBe(0)
+
+  const { peer, ratio, ...line } = JSON.parse(stdout) as Line
+  const finite = expect.any(Number) as number
+  expect(line).toMatchObject({ name, ours: finite, rounds: { ours: [finite] } })
+  // JSON has null in place of NaN and Infinity.
+  expect(Object.keys(line).filter((field) => line[field] === null)).toEqual([])
+  const { against, table } = await CASES[name]!()
+  const hasPeer = !against.startsWith('nothing') && table === undefined
+  expect([peer, ratio]).toEqual(hasPeer ? [finite, finite] : [null, null])
+})
+
+it('the figures of a short form are neither judged nor recorded', async ({ signal }) => {
+  const shown = await bench(signal, 'sim-kernel', 'limits-line', 'idle', '--short')
+  expect(shown.stdout).toMatch(/^idle .* 20,000 ms .* x$/m)
+  expect(shown.stdout).toMatch(/^\| one line \| 100 kB: .* MB \| {2}\| {2}\|$/m)
+  const { code, stderr } = await bench(signal, 'idle', '--short', '--write')
+  expect([code, stderr]).toEqual([1, expect.stringContaining('--write does not record them')])
+})
+
+it('a local build is not measured as if it were one for hosts', async (context) => {
+  if (fs.existsSync(path.join(DIST, 'sandbox', 'first.xz')))
+    context.skip('dist/ is built for hosts: delete it, and run npm run build -- --local')
+  for (const name of ['first-visit', 'lighthouse']) {
+    const { code, stderr } = await bench(context.signal, name)
+    expect([code, stderr]).toEqual([1, expect.stringContaining('Run npm run build first, or leave out --as-is')])
+  }
+})
