@@ -4,7 +4,6 @@ type UnavailableReason =
   | 'unsupported'
   | 'unreachable'
   | 'refused'
-  | 'blocked'
   | 'second-boot'
   | 'install-failed'
   | 'out-of-memory'

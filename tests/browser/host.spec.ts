@@ -97,7 +97,7 @@ test('[L1] the same seeds have the same hashes from a host as in a thread; the p
 })
 
 for (const { name } of [conformance[0]!, conformance[4]!, conformance[6]!]) {
-  test(`[W1] through a frame of the host's origin, in an isolated page: ${name}`, async ({ page }) => {
+  test(`[H4] through a frame of the host's origin, in an isolated page: ${name}`, async ({ page }) => {
     await withTests(page, `${site.url}isolated.html`)
     expect(await page.evaluate(() => crossOriginIsolated)).toBe(true)
     expect(await inPage(page, 'frame', name)).toBe('')

@@ -51,6 +51,8 @@ test.describe('with a double of the service', () => {
       expect(text).not.toMatch(/FAILED|SKIPPED/)
       expect(text).toMatch(/PASSED {2}Run PostgreSQL \(\d+\.\d s\)\n.*read it back.*as in the built-in sandbox/)
       expect(text.match(/as in the built-in sandbox/g)).toHaveLength(4)
+      const [fetched, framed] = service.requests
+      expect([fetched, framed]).toEqual([framed, expect.stringMatching(/^\/headless\?/)])
       expect(await violations(page)).toEqual([])
     } finally {
       service.close()

@@ -1,4 +1,4 @@
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { createNodeRuntime } from '../../runtime/node/index.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { hostCommand, type HostCommand } from '../commands/host.ts'
@@ -8,6 +8,7 @@ import { dim, say } from '../print.ts'
 import { createProcessRuntime } from '../sandbox/index.ts'
 import { BRIDGE } from './bridge.ts'
 import { IMAGE, KEPT, WORKER } from './places.ts'
+import { stdioCommand } from './stdio.ts'
 
 /** The command of the package faultline-host: only `faultline host`, on Node 20 or newer. */
 const inWebContainer = process.versions['webcontainer'] !== undefined
@@ -38,9 +39,24 @@ function sayWhatIsMissing(): void {
 const program = withHostOptions(new Command('faultline-host'))
   .argument('[dir]', 'the project: the folder with its compose.yaml', '.')
   .option('--bridge', 'serves /bridge, a page that stands between another page and the control port')
+const notForStdio = program.options.map((option) => option.attributeName()).filter((name) => name !== 'anyPort')
+program
+  .addOption(
+    new Option(
+      '--stdio',
+      'take labs from standard input and respond on standard output, with no control port',
+    ).conflicts(notForStdio),
+  )
   .exitOverride()
-  .action(async (dir: string, options: HostCommand & { bridge?: boolean }) => {
+  .action(async (dir: string, options: HostCommand & { bridge?: boolean; stdio?: boolean }) => {
     sayWhatIsMissing()
+    const token = process.env['FAULTLINE_TOKEN']
+    // The sandbox's thread would inherit it.
+    delete process.env['FAULTLINE_TOKEN']
+    if (options.stdio) {
+      process.exitCode = await stdioCommand(openRuntime, options.anyPort ?? false, token)
+      return
+    }
     const bridge = options.bridge || inWebContainer ? BRIDGE : undefined
     const runtime = openRuntime()
     runtime.warm().catch(() => {})
@@ -48,7 +64,7 @@ const program = withHostOptions(new Command('faultline-host'))
       runtime,
       bridge,
       ...(inWebContainer ? {} : { kept: KEPT }),
-      token: process.env['FAULTLINE_TOKEN'],
+      token,
     })
   })
 

@@ -6,7 +6,10 @@ import type { Account, AccountSettings, AccountWindow } from '../../runtime/webc
  */
 const metaOf = (name: string): string | undefined =>
   document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content || undefined
-const settings: AccountSettings = { apiKey: metaOf('webcontainer-api-key'), clientId: metaOf('webcontainer-client-id') }
+export const settings: AccountSettings = {
+  apiKey: metaOf('webcontainer-api-key'),
+  clientId: metaOf('webcontainer-client-id'),
+}
 
 export const hasApiKey = settings.apiKey !== undefined
 

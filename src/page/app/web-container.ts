@@ -2,7 +2,7 @@ import { auth, configureAPIKey, WebContainer } from '@webcontainer/api'
 import { pageEnvironment } from '../../runtime/webcontainer/environment.ts'
 import { createWebContainerRuntime, type WebContainerRuntime } from '../../runtime/webcontainer/index.ts'
 import { hostFilesFrom, PAGE_PROJECT } from '../../runtime/webcontainer/site-files.ts'
-import { account, hasApiKey } from './web-container-account.ts'
+import { account, settings } from './web-container-account.ts'
 
 let only: WebContainerRuntime | undefined
 
@@ -12,7 +12,7 @@ export async function pageWebContainer(): Promise<WebContainerRuntime> {
   ;(await account)?.signIn()
   return (only ??= createWebContainerRuntime({
     api: { WebContainer, auth, configureAPIKey },
-    environment: pageEnvironment(hasApiKey),
+    environment: pageEnvironment(settings),
     project: PAGE_PROJECT,
     hostFiles: () => hostFilesFrom(new URL(document.baseURI)),
   }))

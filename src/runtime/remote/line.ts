@@ -1,6 +1,6 @@
 import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
 
-/** A connection to a host for text messages: a WebSocket, or a frame that forwards to one. */
+/** A connection to a host for text messages, such as a WebSocket. */
 export interface Line {
   send(text: string): void
   close(): void

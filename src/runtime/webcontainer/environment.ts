@@ -1,7 +1,6 @@
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
+import type { AccountSettings } from './account.ts'
 import { failures, type SiteAccount } from './failures.ts'
-import { visitProbe } from './frame-line.ts'
-import type { ContainerFacts } from './probe.ts'
 
 /** The properties of the page that decide whether a WebContainer can start in it. */
 export interface Environment extends SiteAccount {
@@ -9,12 +8,13 @@ export interface Environment extends SiteAccount {
   hasSharedMemory: boolean
   hasWebAssembly: boolean
   hasServiceWorker: boolean
+  hasJspi: boolean
+  /** How the site identifies itself to the service, if it has an account. */
+  clientId?: string | undefined
   /** The embedder policy with which this page was served. */
   embedderPolicy(): Promise<string | null>
   /** Rejects if the host of WebContainers cannot be reached. */
   reach(address: string): Promise<void>
-  /** Loads the probe's page from a container. Resolves to null if the browser does not let it. */
-  visit(url: string): Promise<ContainerFacts | null>
 }
 
 /** The origin of WebContainers. A site can set its own (@webcontainer/api reads the same name). */
@@ -25,17 +25,32 @@ export const originOf = (scope: { WEBCONTAINER_API_IFRAME_URL?: unknown } = glob
       : 'https://stackblitz.com',
   ).origin
 
-export function pageEnvironment(hasApiKey: boolean): Environment {
+/** The version of `@webcontainer/api`, which does not export it. A test compares the two. */
+const API_VERSION = '1.6.4'
+
+/** [W9] The address of the service's frame, exactly as the package builds it (its dist/internal/iframe-url.js). */
+export function frameAddress(origin: string, coep: string, clientId: string | undefined): string {
+  const account: Record<string, string> = clientId === undefined ? {} : { client_id: clientId }
+  return `${origin}/headless?${new URLSearchParams({ ...account, coep, version: API_VERSION })}`
+}
+
+export function pageEnvironment({ apiKey, clientId }: AccountSettings = {}): Environment {
   return {
-    hasApiKey,
+    hasApiKey: apiKey !== undefined,
+    // The package has one parameter for both, and `openAccount` sets the OAuth client last.
+    clientId: clientId ?? apiKey,
     isLocalhost: ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname),
-    visit: visitProbe,
     crossOriginIsolated: globalThis.crossOriginIsolated === true,
     hasSharedMemory: typeof SharedArrayBuffer === 'function',
     hasWebAssembly: typeof WebAssembly === 'object',
     hasServiceWorker: 'serviceWorker' in navigator,
+    hasJspi: typeof WebAssembly === 'object' && 'Suspending' in WebAssembly,
     async embedderPolicy() {
-      const response = await fetch(location.href, { method: 'HEAD', cache: 'no-store' })
+      const response = await fetch(location.href, {
+        method: 'HEAD',
+        cache: 'no-store',
+        signal: AbortSignal.timeout(REACH_MS),
+      })
       return response.headers.get('cross-origin-embedder-policy')
     },
     // The answer cannot be read, but any answer shows that the host can be reached.

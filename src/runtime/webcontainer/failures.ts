@@ -48,12 +48,20 @@ export const failures = {
       `${origin} responds, but did not boot a WebContainer within ${seconds} s.`,
       `${accountHelp(site)}Your browser may also be blocking it. ${THIRD_PARTY} ${RELOAD}`,
     ),
-  blocked: (): RuntimeUnavailable =>
+  noJspi: (what: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
-      'blocked',
-      'The WebContainer has booted, but this page cannot reach it. Most likely, the browser blocks its service worker.',
-      `${THIRD_PARTY} ${RELOAD}`,
+      'unsupported',
+      `${what} has no JSPI (promise integration for WebAssembly), which labs need in a WebContainer too.`,
+      'Update your browser, or run labs on your computer.',
     ),
+  stalled: (task: string, seconds: number, output: string): RuntimeUnavailable =>
+    new RuntimeUnavailable(
+      'not-started',
+      `The WebContainer did not ${task} within ${seconds} s${output === '' ? '.' : `:\n${output}`}`,
+      `Check your network. Your browser may also be blocking the container. ${THIRD_PARTY} ${RELOAD}`,
+    ),
+  damaged: (reason: string): RuntimeUnavailable =>
+    new RuntimeUnavailable('ended', `The output of the host in the WebContainer cannot be read: ${reason}.`, RELOAD),
   secondBoot: (): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'second-boot',
@@ -100,14 +108,3 @@ export function failureOf(error: unknown, origin: string): RuntimeUnavailable {
   if (/SharedArrayBuffer|crossOriginIsolated|could not be cloned/i.test(message)) return failures.notIsolated()
   return failures.unreachable(origin, message)
 }
-
-/** The end of a program's output, without a terminal's colours and cursor movements. */
-export const tailOf = (output: string, lines = 12): string =>
-  // eslint-disable-next-line no-control-regex
-  output
-    .replace(/\x1b\[[0-9;?]*[A-Za-z]/g, '')
-    .split('\n')
-    .map((line) => line.replace(/^.*\r(?!$)/, '').trimEnd())
-    .filter((line) => line !== '')
-    .slice(-lines)
-    .join('\n')

@@ -1,18 +1,10 @@
 import type { BootProgress, SandboxRuntime } from '../../contract/runtime.ts'
-import { messageOf } from '../../lib/error-message.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
-import type { OpenLine } from '../remote/line.ts'
-import { readText, toWire } from '../remote/wire.ts'
-import { bootHost, type BootOptions, type BootStep, type Hosted } from './boot.ts'
-import { failures } from './failures.ts'
-import { frameLine } from './frame-line.ts'
+import { bootHost, type BootOptions, type BootStep } from './boot.ts'
 import type { ContainerFacts } from './probe.ts'
 
-export interface WebContainerOptions extends Pick<BootOptions, 'api' | 'environment' | 'project' | 'hostFiles'> {
-  /** Opens the connection to the host. By default, this is a frame of the container's origin. */
-  line?(url: string, token: string): OpenLine
-}
+export type WebContainerOptions = Pick<BootOptions, 'api' | 'environment' | 'project' | 'hostFiles'>
 
 export interface WebContainerRuntime extends SandboxRuntime {
   /** The URLs at which the container shows the lab's open ports, for preview frames. */
@@ -35,7 +27,7 @@ const PHASES: Record<BootStep, BootProgress['phase']> = {
   connect: 'cold-boot',
 }
 
-/** The sandbox in a WebContainer: `faultline-host` on the Node that a browser runs, reached over its WebSocket. */
+/** The sandbox in a WebContainer: `faultline-host` on the Node that a browser runs, reached through its terminal. */
 export function createWebContainerRuntime(options: WebContainerOptions): WebContainerRuntime {
   const previews = new Map<number, string>()
   const listeners = new Set<() => void>()
@@ -50,21 +42,12 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
       onProgress({ phase: PHASES[step], loaded: 0, total: 0 })
       for (const listener of [...stepListeners]) listener(step)
     }
-    let hosted: Hosted | null = null
-    let opened = false
-    let gone = ''
-    const over = (): void => {
-      hosted?.close()
+    const close = (): void => {
+      host.close()
       previews.clear()
       changed()
     }
-    /** Before the channel exists, opening it fails with this message. */
-    const end = (words: string): void => {
-      gone = words
-      over()
-      if (opened) handlers.failed(words)
-    }
-    hosted = await bootHost({
+    const host = await bootHost({
       ...options,
       onStep,
       onFacts(found) {
@@ -75,31 +58,13 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
         else previews.set(port, url)
         changed()
       },
-      onGone: (failure) => end(`${failure.message} ${failure.help}`),
+      onMessage: handlers.message,
+      onGone(failure) {
+        close()
+        handlers.failed(`${failure.message} ${failure.help}`)
+      },
     })
-    const { url, token } = hosted
-    onStep('connect')
-    try {
-      const line = await (options.line ?? frameLine)(
-        url,
-        token,
-      )({
-        text: (text) => handlers.message(readText(text)),
-        gone: end,
-      })
-      if (gone !== '') throw new Error(gone)
-      opened = true
-      return {
-        post: (message) => line.send(toWire(message)),
-        close: () => {
-          line.close()
-          over()
-        },
-      }
-    } catch (error) {
-      over()
-      throw failures.notStarted(messageOf(error), '')
-    }
+    return { post: host.post, close }
   }
 
   return {

@@ -1,3 +1,8 @@
+import type { Container } from './api.ts'
+import { failures } from './failures.ts'
+import { treeOf } from './project.ts'
+import { openTerminal, type OutputTail } from './terminal.ts'
+
 /** What a container reports about itself. */
 export interface ContainerFacts {
   /** The version of its Node.js. */
@@ -5,26 +10,36 @@ export interface ContainerFacts {
   hasJspi: boolean
 }
 
-export const PROBE_FILE = 'probe.cjs'
-export const PROBE_PORT = 4179
-
-/**
- * [W9] A server with a single page, which sends the container's facts to the window that frames it. If that works, the
- * browser lets the page reach the container, and the large download is worth making.
- */
-export const PROBE = `
-const facts = { faultline: 'probe', node: process.versions.node, hasJspi: 'Suspending' in WebAssembly }
-const headers = {
-  'content-type': 'text/html; charset=utf-8',
-  'cache-control': 'no-store',
-  'cross-origin-embedder-policy': 'require-corp',
-  'cross-origin-resource-policy': 'cross-origin',
-}
-const page = '<!doctype html><script>parent.postMessage(' + JSON.stringify(facts) + ', "*")</script>'
-require('node:http')
-  .createServer((request, response) => {
-    response.writeHead(200, headers)
-    response.end(page)
-  })
-  .listen(${PROBE_PORT}, '127.0.0.1')
+const FILE = 'probe.cjs'
+const PROMPT = 'Waiting for input.'
+/** It uses the terminal as the host will, and runs until it is killed. */
+const PROGRAM = `
+if (process.stdin.isTTY) process.stdin.setRawMode(true)
+process.stdin.on('data', () => {
+  console.log('Node.js ' + process.versions.node + ('Suspending' in WebAssembly ? ' with' : ' without') + ' JSPI')
+})
+console.log('${PROMPT}')
 `
+
+/** [W9] Exchanges a line with a tiny program. If that works, the large download is worth making. */
+export async function probe(container: Container, output: OutputTail): Promise<ContainerFacts> {
+  await container.mount(treeOf({ [FILE]: PROGRAM }))
+  const process = await container.spawn('node', [FILE])
+  let hasAsked = false
+  return new Promise<ContainerFacts>((resolve, reject) => {
+    const write = openTerminal(process, (chunk) => {
+      output.add(chunk)
+      const text = output.text()
+      const found = /Node\.js (\S+) (with|without) JSPI/.exec(text)
+      if (found) resolve({ node: found[1]!, hasJspi: found[2] === 'with' })
+      else if (text.includes(PROMPT) && !hasAsked) {
+        hasAsked = true
+        write('?\n')
+      }
+    })
+    process.exit.then(
+      () => reject(failures.notStarted('The WebContainer could not run a test program', output.text())),
+      reject,
+    )
+  }).finally(() => process.kill())
+}

@@ -1,15 +1,15 @@
 import { createHostRuntime, socketLine } from '../../../src/runtime/remote/index.ts'
-import { frameLine } from '../../../src/runtime/webcontainer/frame-line.ts'
 import { conformance } from '../conformance.ts'
 import { hashesOfRuns } from '../hashes-of.ts'
 import { faultyPair } from '../labs.ts'
+import { bridgeLine } from './bridge-line.ts'
 
 /** Uses a host as a page does: through its own WebSocket, and through a frame of the host's origin. */
 const runtimes = {
   socket: (address: string) => createHostRuntime(socketLine(address)),
   frame: (address: string) => {
     const { host, searchParams } = new URL(address)
-    return createHostRuntime(frameLine(`http://${host}`, searchParams.get('token')!))
+    return createHostRuntime(bridgeLine(`http://${host}`, searchParams.get('token')!))
   },
 }
 

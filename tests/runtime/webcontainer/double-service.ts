@@ -4,7 +4,9 @@ import { createServer, type IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import type { WebContainerProcess } from '@webcontainer/api'
+import { WebSocketServer } from 'ws'
 import type { Container } from '../../../src/runtime/webcontainer/api.ts'
+import { openTerminal } from '../../../src/runtime/webcontainer/terminal.ts'
 import { createDouble } from './double.ts'
 
 /**
@@ -35,9 +37,12 @@ const instance = {
     }
     await put(JSON.parse(new TextDecoder().decode(payload)), '.')
   },
-  async run({ command, args, env }) {
+  async run({ command, args, env }, stdout, stderr, output) {
     const id = await call('spawn', [command, args, env])
-    return proxy({ onExit: call('exit', [id]), kill: () => call('kill', [id]) })
+    const terminal = new WebSocket('/' + id)
+    terminal.onmessage = ({ data }) => output(new TextEncoder().encode(data))
+    await new Promise((resolve) => (terminal.onopen = resolve))
+    return proxy({ onExit: call('exit', [id]), kill: () => call('kill', [id]), write: (text) => terminal.send(text) })
   },
   on(event, listener) {
     const entry = { event, listener }
@@ -106,12 +111,18 @@ export async function serveDouble(): Promise<DoubleService> {
       send(500, 'text/plain', String(error))
     }
   }).listen(0, '127.0.0.1')
+  // The double's processes are outside the browser, so the frame needs a connection to each terminal.
+  const terminals = new WebSocketServer({ server }).on('connection', (socket, { url }) => {
+    const write = openTerminal(processes[Number(url!.slice(1))]!, (chunk) => socket.send(chunk))
+    socket.on('message', (text) => write(String(text)))
+  })
   await once(server, 'listening')
   return {
     url: `http://localhost:${(server.address() as AddressInfo).port}`,
     requests,
     close() {
       teardown()
+      for (const socket of terminals.clients) socket.terminate()
       server.close()
       server.closeAllConnections()
     },

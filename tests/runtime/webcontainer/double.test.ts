@@ -87,6 +87,16 @@ describe('the double of @webcontainer/api', () => {
     next.teardown()
   })
 
+  it('[W4] gives a process a terminal, with an echo, CRLF, a line limit and stderr in its output', async () => {
+    const container = await createDouble().api.WebContainer.boot()
+    const program = 'process.stdin.on("data", (line) => { console.error(line.length, line.at(-1)); process.exit() })'
+    const { input, output } = await container.spawn('node', ['-e', program])
+    await input.getWriter().write(`é${'x'.repeat(2000)}\r`)
+    // The first chunk ends in the middle of a character.
+    expect((await Array.fromAsync(output)).join('')).toBe(`\ufffd\ufffd${'x'.repeat(2000)}\r\n1025 10\r\n`)
+    container.teardown()
+  })
+
   it('[W4] is what the source of the package says of boots, teardowns and keys', () => {
     const source = readFileSync(
       fileURLToPath(new URL('../../../node_modules/@webcontainer/api/dist/index.js', import.meta.url)),

@@ -15,6 +15,7 @@ import type {
   WebContainerProcess,
 } from '@webcontainer/api'
 import type { Container, ContainerApi } from '../../../src/runtime/webcontainer/api.ts'
+import { cookedTerminal, ON_PTY, realTerminal } from './terminal.ts'
 
 /**
  * Implements `@webcontainer/api` on this machine, with a real folder, real Node processes and npm itself. It offers a
@@ -28,6 +29,10 @@ export interface DoubleOptions {
   bootError?: Error
   /** A folder to put at the front of its processes' PATH. */
   bin?: string
+  /** Whether processes get a pseudoterminal of the operating system, instead of the simulated one. */
+  hasRealTerminal?: boolean
+  /** Sees each chunk of a process's output, and returns what the page gets. */
+  onOutput?(chunk: string): string
 }
 
 type Events = {
@@ -54,7 +59,7 @@ export function createDouble(options: DoubleOptions = {}): {
       if (current) throw new Error('Only a single WebContainer instance can be booted')
       if (options.bootError) throw options.bootError
       booted.push(bootOptions)
-      const container = await DoubleContainer.open(bootOptions.workdirName ?? 'work', options.bin, (ending) => {
+      const container = await DoubleContainer.open(bootOptions.workdirName ?? 'work', options, (ending) => {
         current = null
         tearingDown = ending
       })
@@ -85,12 +90,13 @@ export class DoubleContainer {
   #processes = new Set<ChildProcess>()
   #reports: Server
   #root: string
+  #options: DoubleOptions
   #onTeardown: (ending: Promise<void>) => void
   #tornDown = false
 
   static async open(
     name: string,
-    bin: string | undefined,
+    options: DoubleOptions,
     onTeardown: (ending: Promise<void>) => void,
   ): Promise<DoubleContainer> {
     const root = await realpath(await mkdtemp(path.join(tmpdir(), 'double-')))
@@ -99,21 +105,22 @@ export class DoubleContainer {
     await new Promise((resolve) => {
       reports.once('listening', resolve)
     })
-    return new DoubleContainer(root, path.join(root, name), reports, bin, onTeardown)
+    return new DoubleContainer(root, path.join(root, name), reports, options, onTeardown)
   }
 
   private constructor(
     root: string,
     workdir: string,
     reports: Server,
-    bin: string | undefined,
+    options: DoubleOptions,
     onTeardown: (ending: Promise<void>) => void,
   ) {
     this.#root = root
+    this.#options = options
     this.workdir = workdir
     this.#reports = reports
     this.#onTeardown = onTeardown
-    this.path = [bin, path.dirname(process.execPath), process.env['PATH']].filter(Boolean).join(path.delimiter)
+    this.path = [options.bin, path.dirname(process.execPath), process.env['PATH']].filter(Boolean).join(path.delimiter)
     this.fs = filesIn(workdir)
     reports.on('connection', (socket) => {
       /** The container's ports that this process uses, with the real ports on this machine. */
@@ -141,7 +148,9 @@ export class DoubleContainer {
     more: SpawnOptions = {},
   ): Promise<WebContainerProcess> {
     const [args, { cwd = '.', env = {} }] = Array.isArray(argsOrOptions) ? [argsOrOptions, more] : [[], argsOrOptions]
-    const child = spawnChild(command, args, {
+    const { hasRealTerminal, onOutput = (chunk: string) => chunk } = this.#options
+    const argv = [...(hasRealTerminal ? ON_PTY : []), command, ...args]
+    const child = spawnChild(argv[0]!, argv.slice(1), {
       cwd: path.join(this.workdir, cwd),
       detached: true,
       stdio: 'pipe',
@@ -161,19 +170,11 @@ export class DoubleContainer {
       child.on('error', () => resolve(127))
       child.on('close', (code) => resolve(code ?? 143))
     }).finally(() => this.#processes.delete(child))
-    const output = new ReadableStream<string>({
-      start(controller) {
-        for (const stream of [child.stdout, child.stderr])
-          stream.setEncoding('utf8').on('data', (text: string) => controller.enqueue(text))
-        child.on('close', () => controller.close())
-      },
-    })
-    const input = new WritableStream<string>({
-      write(text) {
-        child.stdin.write(text)
-      },
-    })
-    return { exit, input, output, kill: () => killGroup(child), resize() {} }
+    // The package also ignores a write that fails.
+    child.stdin.on('error', () => {})
+    const { input, output } = (hasRealTerminal ? realTerminal : cookedTerminal)(child)
+    const tap = new TransformStream<string, string>({ transform: (chunk, next) => next.enqueue(onOutput(chunk)) })
+    return { exit, input, output: output.pipeThrough(tap), kill: () => killGroup(child), resize() {} }
   }
 
   on(event: keyof Events, listener: Listener): () => void {

@@ -1,14 +1,12 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { socketLine } from '../../../src/runtime/remote/index.ts'
 import type { Environment } from '../../../src/runtime/webcontainer/environment.ts'
 import {
   createWebContainerRuntime,
   type WebContainerOptions,
   type WebContainerRuntime,
 } from '../../../src/runtime/webcontainer/index.ts'
-import type { ContainerFacts } from '../../../src/runtime/webcontainer/probe.ts'
 import type { HostFiles } from '../../../src/runtime/webcontainer/project.ts'
 import { hostFilesFrom } from '../../../src/runtime/webcontainer/site-files.ts'
 import { serve } from '../../../src/cli/site/serve.ts'
@@ -22,34 +20,39 @@ export const isolated: Environment = {
   hasSharedMemory: true,
   hasWebAssembly: true,
   hasServiceWorker: true,
+  hasJspi: true,
   embedderPolicy: async () => 'credentialless',
   isLocalhost: true,
   hasApiKey: false,
   reach: async () => {},
-  // Node has no frames, so this reads the message that the page would post.
-  visit: async (url) => JSON.parse(/\{.*\}/.exec(await (await fetch(url)).text())![0]) as ContainerFacts,
 }
 
 /** A site with the host's package, built from the present sources. */
 export interface PackedHost {
   folder: string
   /** Downloads the package from that site, with the page's own code. */
+  download(): Promise<HostFiles>
+  /** The same, but only once for all containers. */
   files(): Promise<HostFiles>
-  remove(): Promise<void>
+  remove(): void
 }
 
 export async function packHost(): Promise<PackedHost> {
   const site = mkdtempSync(path.join(tmpdir(), 'faultline-package-'))
   const folder = path.join(site, 'host')
   await addHost(folder)
-  const server = await serve({ root: [site, path.dirname(IMAGE)], port: 0 })
+  let downloads = 0
+  const download = async (): Promise<HostFiles> => {
+    // A page keeps the first manifest that it gets from an address, so each download has an address of its own.
+    const server = await serve({ root: [site, path.dirname(IMAGE)], port: 0, base: `site-${++downloads}` })
+    return hostFilesFrom(new URL(server.url)).finally(() => server.close())
+  }
+  let files: Promise<HostFiles> | undefined
   return {
     folder,
-    files: () => hostFilesFrom(new URL(server.url)),
-    async remove() {
-      await server.close()
-      rmSync(site, { recursive: true, force: true })
-    },
+    download,
+    files: () => (files ??= download()),
+    remove: () => rmSync(site, { recursive: true, force: true }),
   }
 }
 
@@ -62,6 +65,5 @@ export const runtimeInDouble = (
     api: double.api,
     environment: isolated,
     hostFiles: host.files,
-    line: (url, token) => socketLine(`${url.replace('http', 'ws')}/?token=${token}`),
     ...options,
   })

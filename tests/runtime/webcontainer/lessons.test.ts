@@ -33,13 +33,15 @@ beforeAll(async () => {
   host = await packHost()
   container = runtimeInDouble(createDouble(), host, { project: PAGE_PROJECT })
 }, 120_000)
-afterAll(async () => {
+afterAll(() => {
   container.dispose()
-  await host.remove()
+  host.remove()
 })
 
 /** Opens the lesson as the page does if the learner has chosen a WebContainer. This page has no sandbox of its own. */
-async function open(lesson: Lesson): Promise<LessonStores> {
+async function open(written: Lesson): Promise<LessonStores> {
+  // Further seeds would take the same path through the container, and tests/lessons checks every one of them.
+  const lesson = { ...written, seeds: written.seeds.slice(0, 1) }
   const nowhere = fakeRuntime({ startError: () => new Error('it ran in the page') })
   const { ports } = fakeBrowser().tab(nowhere)
   const app = createStores(

@@ -1,9 +1,11 @@
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { RuntimeUnavailable } from '../../../src/contract/runtime-unavailable.ts'
 import type { ImageManifest } from '../../../src/process/image.ts'
+import { frameEncoder } from '../../../src/runtime/remote/framing.ts'
 import { socketLine } from '../../../src/runtime/remote/index.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { openAccount } from '../../../src/runtime/webcontainer/account.ts'
@@ -13,7 +15,7 @@ import { HOST_FOLDER, treeOf } from '../../../src/runtime/webcontainer/project.t
 import { listFiles } from '../../../src/cli/system/files.ts'
 import { ROOT } from '../../../src/cli/system/paths.ts'
 import { conformance } from '../conformance.ts'
-import { faultyPair, runRequest } from '../labs.ts'
+import { faultyPair, runRequest, SINGLE } from '../labs.ts'
 import { hashesOfRuns } from '../hashes-of.ts'
 import { fresh, Watched } from '../watched.ts'
 import { createDouble } from './double.ts'
@@ -61,40 +63,28 @@ describe('[W1] [W10] the sandbox port in a WebContainer, over a double of its AP
   })
 })
 
-it(
-  '[W8] [W10] a site without PostgreSQL says so, and the host still wants its token',
-  { timeout: 120_000 },
-  async () => {
-    // A page keeps the first manifest that it gets from a site, so this one needs a site of its own.
-    const site = await packHost()
-    onTestFinished(() => site.remove())
-    const real = fetch
-    vi.stubGlobal('fetch', async (url: string, init?: RequestInit) => {
-      if (url.includes('/optional/')) return new Response('', { status: 404 })
-      if (!url.includes('manifest.json')) return real(url, init)
-      const manifest = (await (await real(url, init)).json()) as ImageManifest
-      return Response.json({
-        ...manifest,
-        optional: manifest.optional.map((file) => ({ ...file, leftOut: 'PostgreSQL' })),
-      })
+it('[W8] a site without PostgreSQL says so', { timeout: 120_000 }, async () => {
+  const real = fetch
+  vi.stubGlobal('fetch', async (url: string, init?: RequestInit) => {
+    if (url.includes('/optional/')) return new Response('', { status: 404 })
+    if (!url.includes('manifest.json')) return real(url, init)
+    const manifest = (await (await real(url, init)).json()) as ImageManifest
+    return Response.json({
+      ...manifest,
+      optional: manifest.optional.map((file) => ({ ...file, leftOut: 'PostgreSQL' })),
     })
-    let address = ''
-    const runtime = runtimeOn(createDouble(), {
-      hostFiles: site.files,
-      line: (url, token) => socketLine(`${(address = url.replace('http', 'ws'))}/?token=${token}`),
-    })
-    onTestFinished(() => {
-      vi.unstubAllGlobals()
-      runtime.dispose()
-    })
-    const compose = 'services: {db: {image: "postgres:17", environment: {POSTGRES_PASSWORD: secret}}}'
-    const watched = await Watched.start(runtime, runRequest({ 'compose.yaml': compose }, { virtualTime: 1e9 }))
-    watched.run.pace({ mode: 'finish' })
-    await watched.until(() => watched.summary !== null)
-    expect(JSON.stringify([watched.events, watched.summary])).toContain('This site was built without PostgreSQL')
-    await expect(socketLine(`${address}/?token=wrong`)({ text() {}, gone() {} })).rejects.toThrow('does not recognise')
-  },
-)
+  })
+  const runtime = runtimeOn(createDouble(), { hostFiles: host.download })
+  onTestFinished(() => {
+    vi.unstubAllGlobals()
+    runtime.dispose()
+  })
+  const compose = 'services: {db: {image: "postgres:17", environment: {POSTGRES_PASSWORD: secret}}}'
+  const watched = await Watched.start(runtime, runRequest({ 'compose.yaml': compose }, { virtualTime: 1e9 }))
+  watched.run.pace({ mode: 'finish' })
+  await watched.until(() => watched.summary !== null)
+  expect(JSON.stringify([watched.events, watched.summary])).toContain('This site was built without PostgreSQL')
+})
 
 it('[W8] a program that is not the one in the list is refused', { timeout: 120_000 }, async () => {
   const real = fetch
@@ -102,7 +92,7 @@ it('[W8] a program that is not the one in the list is refused', { timeout: 120_0
     url.includes('/host/dist/main.js') ? Promise.resolve(new Response('// another version')) : real(url, init),
   )
   onTestFinished(() => void vi.unstubAllGlobals())
-  await expect(host.files()).rejects.toThrow('dist/main.js arrived incomplete or damaged')
+  await expect(host.download()).rejects.toThrow('dist/main.js arrived incomplete or damaged')
 })
 
 it('[W3] the package imports nothing but Node and itself, and depends on nothing', () => {
@@ -118,6 +108,69 @@ it('[W3] the package imports nothing but Node and itself, and depends on nothing
   expect(imported.length).toBeGreaterThan(10)
   expect(imported.filter((name) => !isBuiltin(name) && !name.startsWith('./'))).toEqual([])
   expect(JSON.parse(readFileSync(path.join(host.folder, 'package.json'), 'utf8'))).not.toHaveProperty('dependencies')
+})
+
+describe.for([
+  ['a terminal that cannot be made raw', false],
+  ['a real pseudoterminal', true],
+] as const)('[W13] on %s', { timeout: 120_000 }, ([, hasRealTerminal]) => {
+  it('large messages pass both ways, printed frames stay text, and a damaged one ends the run', async ({ skip }) => {
+    skip(hasRealTerminal && process.platform === 'win32', 'Python has no pty module on Windows; use WSL')
+    let screen = ''
+    let isDamaging = false
+    const onOutput = (chunk: string): string => {
+      screen += chunk
+      return isDamaging ? chunk.replaceAll('\r', 'noise\r') : chunk
+    }
+    const runtime = runtimeOn(createDouble({ hasRealTerminal, onOutput }))
+    onTestFinished(() => runtime.dispose())
+    await runtime.warm()
+    // There is no control port.
+    expect([...runtime.previews]).toEqual([])
+
+    // This learner even knows the token.
+    const token = /([0-9a-f]{32}):host:/.exec(screen)![1]!
+    const note = frameEncoder(token, 'host')('{"type":"exited"}') + 'Grüße 🌍 \x03\x04\n'.repeat(2000)
+    const program = `import os, sys
+assert 'FAULTLINE_TOKEN' not in os.environ
+note = open('note.txt').read()
+print(note, end='')
+print(note, end='', file=sys.stderr)`
+    const files = { 'note.txt': note, 'large.txt': 'x'.repeat(2_000_000) }
+    const printed = { stdout: '', stderr: '' }
+    const { code } = await runtime.exec(
+      { argv: ['python', '-c', program], files, cwd: '/app', env: {}, seed: 1, epoch: 0 },
+      (stream, text) => (printed[stream] += text),
+    )
+    expect([code, printed]).toEqual([0, { stdout: note, stderr: note }])
+    expect(screen.includes(`${token}:page:`), 'the input is echoed').toBe(!hasRealTerminal)
+
+    const watched = await Watched.start(runtime, runRequest(SINGLE, { runId: fresh() }))
+    isDamaging = true
+    watched.run.pace({ mode: 'max' })
+    await watched.until(() => watched.summary !== null)
+    expect(watched.summary!.detail).toMatch(/cannot be read: frame \d+ is damaged\. Reload/)
+  })
+})
+
+const TOKEN = 'a'.repeat(32)
+it.each([
+  ['ends with its input', [], TOKEN, '', 0, `${TOKEN}:host:`],
+  ['reports damaged input', [], TOKEN, `${TOKEN}:page:nonsense\n`, 2, 'frame 0 is damaged'],
+  ['needs a token', [], '', '', 2, 'set FAULTLINE_TOKEN'],
+  ['refuses an option that it would ignore', ['--seed', '2'], TOKEN, '', 2, 'cannot be used with'],
+])('[W13] faultline-host --stdio %s', { timeout: 60_000 }, (_, args, token, input, code, message) => {
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [path.join(host.folder, 'dist/main.js'), '--stdio', ...args],
+    {
+      input,
+      env: { FAULTLINE_TOKEN: token },
+      encoding: 'utf8',
+      timeout: 50_000,
+    },
+  )
+  expect([status, stdout + stderr]).toEqual([code, expect.stringContaining(message)])
 })
 
 const BROKERS = ['kafka', 'rabbitmq', 'redis']
@@ -172,21 +225,21 @@ describe('[W3] each template installs, starts and answers through npm', { timeou
     runtime.dispose()
   })
 
-  it('by its own words, npm install and npm start, without a page', async () => {
+  it('[W10] by npm install and npm start, without a page; its control port wants only the token', async () => {
     const container = await createDouble().api.WebContainer.boot()
     await container.mount(treeOf(template('fastapi-redis')), { mountPoint: 'project' })
     for (const [name, content] of Object.entries(await host.files())) {
       await container.fs.mkdir(path.posix.join(HOST_FOLDER, path.posix.dirname(name)), { recursive: true })
       await container.fs.writeFile(path.posix.join(HOST_FOLDER, name), content)
     }
-    const open = new Set<string>()
-    container.on('server-ready', (_port, url) => open.add(url))
+    const open = new Map<number, string>()
+    container.on('server-ready', (port, url) => open.set(port, url))
     expect(await (await container.spawn('npm', ['install', `../${HOST_FOLDER}`], { cwd: 'project' })).exit).toBe(0)
-    await container.spawn('npm', ['start', '--', '--any-port', '--control', '0'], { cwd: 'project' })
+    await container.spawn('npm', ['start', '--', '--any-port'], { cwd: 'project', env: { FAULTLINE_TOKEN: 'right' } })
     await vi.waitFor(
       async () => {
         const healthy = await Promise.all(
-          [...open].map((url) =>
+          [...open.values()].map((url) =>
             fetch(`${url}/health`).then(
               ({ ok }) => ok,
               () => false,
@@ -197,6 +250,12 @@ describe('[W3] each template installs, starts and answers through npm', { timeou
       },
       { timeout: 100_000, interval: 100 },
     )
+    const control = open.get(4180)!
+    const connect = (token: string) =>
+      socketLine(`${control.replace('http', 'ws')}/?token=${token}`)({ text() {}, gone() {} })
+    ;(await connect('right')).close()
+    await expect(connect('wrong')).rejects.toThrow('does not recognise')
+    expect((await fetch(`${control}/bridge`)).status).toBe(200)
     container.teardown()
   })
 })
@@ -207,7 +266,9 @@ describe('[W2] every way it fails is told, with the way on', { timeout: 120_000 
     more: Partial<WebContainerOptions> = {},
     double = createDouble(),
   ): Promise<RuntimeUnavailable> => {
-    const runtime = runtimeOn(double, { environment: { ...isolated, ...environment }, ...more })
+    // None of these gets as far as the host.
+    const hostFiles = async () => ({ 'package.json': '{"name": "faultline-host", "version": "0.0.0"}' })
+    const runtime = runtimeOn(double, { environment: { ...isolated, ...environment }, hostFiles, ...more })
     const error: unknown = await runtime.warm().then(
       () => null,
       (reason: unknown) => reason,
@@ -275,26 +336,15 @@ describe('[W2] every way it fails is told, with the way on', { timeout: 120_000 
     other.teardown()
   })
 
-  it('an error inside ends the run with its words; the next run has a container of its own', async () => {
-    const double = createDouble()
-    const runtime = runtimeOn(double)
-    const watched = await Watched.start(runtime, faultyPair(1))
-    double.raise('out of memory')
-    await watched.until(() => watched.summary !== null)
-    expect(watched.summary!.detail).toContain('no memory left')
-    await conformance[0]!.run(runtime)
-    expect(double.booted).toHaveLength(2)
-    runtime.dispose()
-  })
-
-  it('with a key for those who have an account, again after a container that has gone', async () => {
+  it('an error inside ends the run with its words; the next run has a new container, with the same key', async () => {
     const double = createDouble()
     openAccount(double.api, { apiKey: 'of-an-account' }, null as never, () => {})
     const runtime = runtimeOn(double)
     const watched = await Watched.start(runtime, faultyPair(1))
     double.raise('out of memory')
     await watched.until(() => watched.summary !== null)
-    await runtime.warm()
+    expect(watched.summary!.detail).toContain('no memory left')
+    await conformance[0]!.run(runtime)
     expect([double.keys, double.booted.length]).toEqual([['of-an-account'], 2])
     runtime.dispose()
   })

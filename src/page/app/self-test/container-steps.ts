@@ -5,11 +5,11 @@ import { passed, type Step } from './step.ts'
 const STEPS: Record<BootStep, [title: string, success: string]> = {
   reach: ['Reach StackBlitz', 'The service responds.'],
   boot: ['Boot a container', 'It has booted.'],
-  probe: ['Load a page from it', 'The browser lets this page reach the container.'],
+  probe: ['Run a program in it', 'Its input and output work.'],
   copy: ['Copy the sandbox into it', 'Every file has been copied.'],
   install: ['Install the host', 'npm install succeeded.'],
-  start: ['Start the host', 'It listens on its port.'],
-  connect: ['Connect to the host', 'The WebSocket is open.'],
+  start: ['Start the host', 'It is waiting for messages.'],
+  connect: ['Connect to the host', 'Messages pass in both directions.'],
 }
 
 /** Follows the very start that a lesson would make. Each step ends when the next begins. */
@@ -42,10 +42,7 @@ export function containerSteps(open: () => Promise<WebContainerRuntime>): Step[]
       await ends[i]
       const facts = id === 'probe' ? runtime.facts() : null
       if (facts === null) return passed(STEPS[id][1])
-      return passed(
-        `${STEPS[id][1]} It runs Node.js ${facts.node}, ${facts.hasJspi ? 'with' : 'without'} JSPI.`,
-        facts.hasJspi ? '' : 'Without JSPI, blocking calls and checks will fail. Try another browser.',
-      )
+      return passed(`${STEPS[id][1]} It runs Node.js ${facts.node}, with JSPI.`)
     },
   }))
 }

@@ -90,7 +90,7 @@ export const isolationStep = (base: URL, found: (page: 'here' | 'isolated') => v
         `The page has the headers (${policies}), but this browser has not isolated it.`,
         `${ONLY} Open the page in a tab of its own. Safari and other WebKit browsers need \`require-corp\` (${DEPLOY}).`,
       )
-    const lacking = obstacle(pageEnvironment(false))
+    const lacking = obstacle(pageEnvironment())
     if (lacking) return failed(lacking.message, `${ONLY} ${lacking.help}`)
     found('here')
     return passed(`This page is isolated (${policies}).`, advice)

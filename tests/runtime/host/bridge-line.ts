@@ -1,14 +1,7 @@
-import type { OpenLine } from '../remote/line.ts'
-import type { ContainerFacts } from './probe.ts'
+import type { OpenLine } from '../../../src/runtime/remote/index.ts'
 
-/** How many milliseconds to wait for the frame. */
-const TIMEOUT_MS = 30_000
-
-/**
- * Connects through a hidden frame of the container's own origin, because only the container's pages can open a
- * WebSocket to it. The frame is the host's /bridge, which forwards the messages (src/cli/host-package/bridge.ts).
- */
-export const frameLine =
+/** A client of `faultline-host --bridge`. It connects through a frame of the host's origin, which relays messages. */
+export const bridgeLine =
   (url: string, token: string): OpenLine =>
   (handlers) =>
     new Promise((resolve, reject) => {
@@ -19,7 +12,6 @@ export const frameLine =
       const end = (): void => {
         state = 'over'
         removeEventListener('message', onHello)
-        clearTimeout(timer)
         port.close()
         frame.remove()
       }
@@ -41,7 +33,6 @@ export const frameLine =
         else if (text !== undefined && state === 'open') handlers.text(text)
         else if (open && state === 'opening') {
           state = 'open'
-          clearTimeout(timer)
           resolve({
             send: (one) => port.postMessage({ text: one }),
             close: () => {
@@ -51,36 +42,7 @@ export const frameLine =
           })
         }
       }
-      const timer = setTimeout(fail, TIMEOUT_MS)
       addEventListener('message', onHello)
-      loadHidden(frame, new URL('bridge', url).href)
+      frame.src = new URL('bridge', url).href
+      document.body.append(frame)
     })
-
-/** Loads the probe's page (probe.ts) in a hidden frame. Resolves to null if nothing comes from it. */
-export function visitProbe(url: string): Promise<ContainerFacts | null> {
-  return new Promise((resolve) => {
-    const frame = document.createElement('iframe')
-    const end = (facts: ContainerFacts | null): void => {
-      removeEventListener('message', onMessage)
-      clearTimeout(timer)
-      frame.remove()
-      resolve(facts)
-    }
-    const onMessage = ({ source, data }: MessageEvent<Record<string, unknown> | null>): void => {
-      if (source === frame.contentWindow && data?.['faultline'] === 'probe')
-        end({ node: String(data['node']), hasJspi: data['hasJspi'] === true })
-    }
-    const timer = setTimeout(() => end(null), TIMEOUT_MS)
-    addEventListener('message', onMessage)
-    loadHidden(frame, url)
-  })
-}
-
-function loadHidden(frame: HTMLIFrameElement, url: string): void {
-  frame.hidden = true
-  frame.title = 'WebContainer'
-  frame.tabIndex = -1
-  frame.setAttribute('aria-hidden', 'true')
-  frame.src = url
-  document.body.append(frame)
-}

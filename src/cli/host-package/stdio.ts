@@ -1,0 +1,22 @@
+import type { SandboxRuntime } from '../../contract/runtime.ts'
+import { Session } from '../../runtime/host/session.ts'
+import { serveStdio } from '../../runtime/host/stdio.ts'
+import { isFrameToken } from '../../runtime/remote/framing.ts'
+import { OK, UsageError } from '../errors.ts'
+import { sayBroken } from '../host/print-addresses.ts'
+import { untilInterrupted } from '../interrupt.ts'
+
+/** `faultline-host --stdio`: runs labs for the program that has started this one. */
+export async function stdioCommand(openRuntime: () => SandboxRuntime, anyPort: boolean, token = ''): Promise<number> {
+  if (!isFrameToken(token))
+    throw new UsageError('--stdio needs a secret token: set FAULTLINE_TOKEN to 16 to 64 random letters and digits')
+  const session = new Session(openRuntime(), { anyPort, onPublish: (_, refusals) => refusals.forEach(sayBroken) })
+  try {
+    session.warm().catch(() => {})
+    const damage = await serveStdio(session, token, untilInterrupted())
+    if (damage !== null) throw new UsageError(`the host cannot read its input: ${damage}. Start it again`)
+    return OK
+  } finally {
+    session.dispose()
+  }
+}
