@@ -4,7 +4,6 @@ import { ROOT } from './src/cli/system/paths.ts'
 import { REDOC } from './tools/redoc.ts'
 import { sharingAProcess } from './tools/testing/isolation.ts'
 import { runnerOf, testFiles } from './tools/testing/places.ts'
-import { accessibilityReport } from './tools/vite/accessibility-report.ts'
 import { anyCourse } from './tools/vite/any-course.ts'
 import { launcher } from './tools/vite/launcher.ts'
 import { lessons } from './tools/vite/lessons.ts'
@@ -14,6 +13,9 @@ import { lessonPackages, projectPackages } from './tools/vite/packages.ts'
 import { preloadLesson } from './tools/vite/preload-lesson.ts'
 import { separateZod } from './tools/vite/separate-zod.ts'
 import { sandboxWorker } from './src/cli/browser/sandbox-worker.ts'
+import { BundledLibraries } from './tools/notices/libraries.ts'
+import { manual } from './tools/vite/manual.ts'
+import { notices } from './tools/vite/notices.ts'
 
 /**
  * What loads together is one file: on a slow network each further one costs as much as 30 kB. A module is in the first
@@ -23,7 +25,7 @@ const groups = (
   [
     ['start', /page[\\/]app[\\/]start\.ts$/],
     ['react', /node_modules[\\/]react-dom[\\/]client\.js$/],
-    ['main', /page[\\/]app[\\/]main\.tsx$/],
+    ['main', /(page[\\/]app[\\/]main\.tsx|lib[\\/]manual\.ts)$/],
     // The index shares these with a lesson, whose file it would otherwise need.
     [
       'course',
@@ -41,8 +43,9 @@ const groups = (
   ] as const
 ).map(([name, test], i, all) => ({ name, test, priority: all.length - i }))
 
-/** Only a school loads these. The first load would otherwise list all the files that they import, on every site. */
-const OF_SCHOOL = /(^|\/)(SchoolPages|WorkBars|HandIn|exam|work|report-check-run)-[\w-]{8}\.js$/
+/** Few visits need these. The first load would otherwise list all the files that they import, on every site. */
+const RARELY_LOADED =
+  /(^|\/)(SchoolPages|WorkBars|HandIn|exam|work|report-check-run|(Manual|SelfTest|Certificate|Verify)Page|self-test|web-container|export-project)-[\w-]{8}\.js$/
 
 function testProjects(): TestProjectConfiguration[] {
   const files = testFiles().filter((file) => runnerOf(file) === 'node')
@@ -53,27 +56,31 @@ function testProjects(): TestProjectConfiguration[] {
   ]
 }
 
+const libraries = new BundledLibraries()
+
 /** The mode `any-course` builds a page that gets its course afterwards. */
 export default defineConfig(({ mode }) => ({
   plugins: [
     react(),
     oneLanguage(),
     separateZod(),
-    accessibilityReport(),
+    manual(),
     ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),
     projectPackages(),
     preloadLesson(),
-    sandboxWorker(),
+    sandboxWorker([libraries.plugin()]),
+    libraries.plugin(),
+    notices(libraries),
     offline(),
   ],
   // Relative addresses: dist/ works on any host and under any path.
   base: './',
   // Fetched by the set-up, without the packages that it is made of.
   resolve: { alias: { 'redoc/bundles': REDOC, 'faultline/world': `${ROOT}/src/course/lesson/world-kit.ts` } },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [libraries.plugin()] },
   build: {
     target: 'es2023',
-    modulePreload: { resolveDependencies: (file, imports) => (OF_SCHOOL.test(file) ? [] : imports) },
+    modulePreload: { resolveDependencies: (file, imports) => (RARELY_LOADED.test(file) ? [] : imports) },
     // The editor is one large chunk that loads when a lesson is opened.
     chunkSizeWarningLimit: 6000,
     // Whoever imports one name of these folders gets its file alone, not all that their index.ts names.

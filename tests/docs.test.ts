@@ -3,11 +3,11 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { specPages } from '../tools/reference/spec.ts'
+import { anchorOf } from '../src/lib/manual.ts'
 
 const ROOT = path.resolve(import.meta.dirname, '..')
 const pages = [
-  'README.md',
-  'CONTRIBUTING.md',
+  ...fs.globSync('*.md', { cwd: ROOT }),
   ...fs
     .readdirSync(path.join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
@@ -15,15 +15,8 @@ const pages = [
 ]
 const read = (page: string): string => fs.readFileSync(path.join(ROOT, page), 'utf8')
 
-/** Returns the anchor that GitHub gives a heading. */
-const anchor = (heading: string): string =>
-  heading
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}\s_-]/gu, '')
-    .trim()
-    .replaceAll(' ', '-')
 const anchorsOf = (page: string): string[] =>
-  [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) => anchor(heading!))
+  [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) => anchorOf(heading!))
 
 /** Matches files and folders of the project that a page mentions in `code`. */
 const NAMED = /`((?:src|python|tests|tools|bench|docs|lessons|sandbox-templates)\/[\w./-]+)`/g

@@ -16,10 +16,20 @@ import { orExplain, setup } from './setup.ts'
 import { runStep, type Step } from './steps.ts'
 
 /** Builds dist/: the whole app as static files, for any host and any path. */
-const FOLDERS = ['src', 'lessons', 'sandbox-templates', 'tools/vite', 'tools/host']
+const FOLDERS = [
+  'src',
+  'lessons',
+  'sandbox-templates',
+  'tools/vite',
+  'tools/host',
+  'tools/manual',
+  'tools/notices',
+  'docs',
+]
 const FILES = [
   'index.html',
-  'docs/teaching/ACCESSIBILITY.md',
+  ...fs.globSync('*.md', { cwd: ROOT }).sort(),
+  'LICENSE',
   'vite.config.ts',
   'package-lock.json',
   'tools/build.ts',

@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { build, type Plugin } from 'vite'
 import { ROOT } from '../src/cli/system/paths.ts'
+import { BundledLibraries } from './notices/libraries.ts'
 
 export interface Programs {
   /** The source files of the programs, by their names in the folder. */
@@ -17,19 +18,20 @@ export interface Programs {
 
 /**
  * Bundles programs of the project as plain JavaScript with their libraries, because Node runs no TypeScript in
- * node_modules.
+ * node_modules. Returns those libraries.
  */
 export async function bundlePrograms(
   folder: string,
   { entries, instead = {}, target, plugins = [], external = [] }: Programs,
-): Promise<void> {
+): Promise<BundledLibraries> {
+  const libraries = new BundledLibraries()
   await build({
     configFile: false,
     root: ROOT,
     publicDir: false,
     logLevel: 'warn',
     define: { 'process.env.WS_NO_BUFFER_UTIL': '"1"', 'process.env.WS_NO_UTF_8_VALIDATE': '"1"' },
-    plugins: [replaced(instead), ...plugins],
+    plugins: [replaced(instead), libraries.plugin(), ...plugins],
     ssr: { noExternal: true, external, target: 'node' },
     build: {
       ssr: true,
@@ -49,6 +51,7 @@ export async function bundlePrograms(
   for (const name of Object.keys(entries)) {
     if (!fs.existsSync(path.join(folder, `${name}.js`))) throw new Error(`the package has no ${name}.js`)
   }
+  return libraries
 }
 
 function replaced(instead: Record<string, string>): Plugin {

@@ -9,7 +9,11 @@ const PACKAGE = {
   name: 'redoc@2.5.4',
   integrity: 'sha512-M6jWhG1qoBnH6TFmzJnstyCZ87HmOY/UzDm78mHiYihEdlV/YcS9ogOo1NlElnJMeLsyxHFe2yFc4sNjHTrABQ==',
 }
-const FILES = { 'package/bundles/redoc.standalone.js': 'redoc.standalone.js', 'package/LICENSE': 'LICENSE' }
+const FILES = {
+  'package/bundles/redoc.standalone.js': 'redoc.standalone.js',
+  'package/bundles/redoc.standalone.js.LICENSE.txt': 'LIBRARIES',
+  'package/LICENSE': 'LICENSE',
+}
 
 export const REDOC = path.join(CACHE, 'redoc')
 

@@ -1,4 +1,5 @@
 import { styleText } from 'node:util'
+import { withManualPaths } from './manual-paths.ts'
 
 /** Prints text on a terminal. Uses no colour if the output is not a terminal or NO_COLOR is set. */
 type Style = Parameters<typeof styleText>[0]
@@ -11,12 +12,15 @@ export const strong = (text: string): string => styled('bold', text)
 
 export const mark = (ok: boolean): string => (ok ? good('\u2713') : bad('\u2717'))
 export const say = (text = ''): void => {
-  process.stdout.write(`${text}\n`)
+  process.stdout.write(`${withManualPaths(text)}\n`)
+}
+export const warn = (text: string): void => {
+  process.stderr.write(`${withManualPaths(text)}\n`)
 }
 /** Prints each note only once, because a host reads its folder again after every change. */
 const said = new Set<string>()
 export function sayOnce(line: string): void {
-  if (!said.has(line)) process.stderr.write(`${line}\n`)
+  if (!said.has(line)) warn(line)
   said.add(line)
 }
 export const sayJson = (value: unknown): void => {

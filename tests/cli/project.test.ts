@@ -95,7 +95,7 @@ describe('faultline test', () => {
     [
       'a folder without a lab',
       { 'checks/test_a.py': 'def test_a(lab): pass\n' },
-      'compose.yaml: there is no such file. It has to say which services run. Write one (docs/projects/COMPOSE.md), for example:\n\n  services:\n',
+      `compose.yaml: there is no such file. It has to say which services run. Write one (${ROOT}docs/projects/COMPOSE.md), for example:\n\n  services:\n`,
     ],
     [
       'a Compose file of another name',

@@ -1,7 +1,8 @@
 import { bundlePrograms } from '../bundle-programs.ts'
+import type { BundledLibraries } from '../notices/libraries.ts'
 
 /** Bundles the package's JavaScript with its dependencies, so that nothing else has to be installed. */
-export const bundleHost = (folder: string): Promise<void> =>
+export const bundleHost = (folder: string): Promise<BundledLibraries> =>
   bundlePrograms(folder, {
     // The command, the sandbox's process and the sandbox's thread.
     entries: {

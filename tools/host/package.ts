@@ -6,6 +6,10 @@ import { CACHE, IMAGE, ROOT } from '../../src/cli/system/paths.ts'
 import type { SiteFile } from '../../src/lib/site-file.ts'
 import { REDOC } from '../redoc.ts'
 import { bundleHost } from './bundle.ts'
+import { NOTICES_FILE } from '../../src/lib/manual.ts'
+import { copyManual } from '../manual/copy.ts'
+import { noticesText } from '../notices/notice.ts'
+import { apiPageNotices, sandboxNotices } from '../notices/parts.ts'
 
 /** Makes the package faultline-host: the command with all its libraries, and the sandbox image. */
 export const PACKAGE = path.join(CACHE, 'faultline-host')
@@ -22,14 +26,14 @@ const packageJson = () => ({
   license: own().license,
   engines: { node: '>=20.20' },
   bin: { 'faultline-host': 'dist/main.js' },
-  files: ['dist', 'sandbox', 'pages', 'LICENSE', 'README.md'],
+  files: ['dist', 'sandbox', 'pages', 'docs', '*.md', 'LICENSE', NOTICES_FILE],
 })
 
-/** Makes the package's folder. If `image` is false, it contains only what public/sandbox lacks. */
+/** Makes the package's folder. If `image` is false, it contains only what a site lacks. */
 export async function makePackage(folder = PACKAGE, { image = true } = {}): Promise<string> {
   const next = `${folder}.next`
   fs.rmSync(next, { recursive: true, force: true })
-  await bundleHost(path.join(next, 'dist'))
+  const notices = (await bundleHost(path.join(next, 'dist'))).notices()
   const main = path.join(next, 'dist', 'main.js')
   fs.writeFileSync(main, `#!/usr/bin/env node\n${fs.readFileSync(main, 'utf8')}`, { mode: 0o755 })
   fs.writeFileSync(path.join(next, 'package.json'), `${JSON.stringify(packageJson(), null, 2)}\n`)
@@ -38,7 +42,10 @@ export async function makePackage(folder = PACKAGE, { image = true } = {}): Prom
   if (image) {
     copyImage(path.join(next, 'sandbox'))
     copyPages(path.join(next, 'pages'))
+    copyManual(next)
+    notices.push(...sandboxNotices(), ...apiPageNotices())
   }
+  fs.writeFileSync(path.join(next, NOTICES_FILE), noticesText(notices))
   replaceFolder(next, folder)
   return folder
 }

@@ -2,6 +2,7 @@ import path from 'node:path'
 import type { Plugin } from 'vite'
 import { bundlePrograms } from '../bundle-programs.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
+import type { BundledLibraries } from '../notices/libraries.ts'
 
 /** The command, the processes and threads that it starts, and the module that a lesson's world.ts imports. */
 export const ENTRIES = {
@@ -22,7 +23,7 @@ const INSTEAD = {
   'src/cli/browser/browser.ts': 'src/cli/installed/browser.ts',
 }
 
-export const bundleCommand = (folder: string): Promise<void> =>
+export const bundleCommand = (folder: string): Promise<BundledLibraries> =>
   bundlePrograms(folder, {
     entries: { ...ENTRIES, main: 'src/cli/installed/main.ts' },
     instead: INSTEAD,

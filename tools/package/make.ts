@@ -7,6 +7,10 @@ import { copyImage, copyPages } from '../host/package.ts'
 import { CACHE, PYODIDE, ROOT } from '../../src/cli/system/paths.ts'
 import { bundleCommand } from './bundle.ts'
 import { compressPackage, type Compression } from './compress.ts'
+import { NOTICES_FILE } from '../../src/lib/manual.ts'
+import { copyManual } from '../manual/copy.ts'
+import { noticesText } from '../notices/notice.ts'
+import { apiPageNotices, sandboxNotices } from '../notices/parts.ts'
 
 /** Makes the package faultline: the command with all its libraries, the sandbox image and the page. */
 export const PACKAGE = path.join(CACHE, 'faultline')
@@ -25,11 +29,10 @@ const READ = [
   'src/course/certify',
   'src/cli/author/view.ts',
   'src/cli/autograder/files',
-  'docs',
   'deploy',
   'LICENSE',
 ]
-const PASSED_OVER = /__pycache__|\.pyc$|node_modules|^docs\/(images|spec|decisions)$/
+const PASSED_OVER = /__pycache__|\.pyc$|node_modules/
 
 const packageJson = () => {
   const { name, version, description, license, optionalDependencies } = JSON.parse(
@@ -59,12 +62,16 @@ export interface Parts {
 export async function makePackage(folder = PACKAGE, parts: Parts | null = null): Promise<string> {
   const next = `${folder}.next`
   fs.rmSync(next, { recursive: true, force: true })
-  await bundleCommand(path.join(next, 'dist'))
+  const libraries = await bundleCommand(path.join(next, 'dist'))
   for (const place of READ) copy(path.join(ROOT, place), path.join(next, place))
   copy(path.join(ROOT, 'tools/package/README.md'), path.join(next, 'README.md'))
   copy(path.join(ROOT, 'tools/package/launcher.mjs'), path.join(next, 'bin/faultline.mjs'))
   fs.chmodSync(path.join(next, 'bin/faultline.mjs'), 0o755)
   fs.writeFileSync(path.join(next, 'package.json'), `${JSON.stringify(packageJson(), null, 2)}\n`)
+  copyManual(next)
+  // An autograder's package has no `parts`, but gets the sandbox afterwards.
+  const notices = [...libraries.notices(), ...sandboxNotices(), ...apiPageNotices()]
+  fs.writeFileSync(path.join(next, NOTICES_FILE), noticesText(notices))
   if (parts) {
     addImage(next)
     copyPages(path.join(next, 'pages'))
@@ -72,6 +79,7 @@ export async function makePackage(folder = PACKAGE, parts: Parts | null = null):
     for (const name of ['pglite.wasm', 'initdb.wasm', 'pglite.data'])
       fs.cpSync(path.join(await pgliteFolder(), name), path.join(next, 'pglite', name))
     await compressPackage(next, parts.compression)
+    copy(path.join(parts.page, NOTICES_FILE), path.join(next, 'packed', NOTICES_FILE))
   }
   replaceFolder(next, folder)
   return folder

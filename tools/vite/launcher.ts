@@ -3,6 +3,8 @@ import type { Plugin } from 'vite'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { LAUNCHER_SCRIPT } from '../../src/cli/lms/launcher.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
+import { BundledLibraries } from '../notices/libraries.ts'
+import { noticesText } from '../notices/notice.ts'
 
 const ENTRY = path.join(ROOT, 'src/page/app/lms/hosted/launcher.ts')
 
@@ -11,7 +13,11 @@ export function launcher(): Plugin {
   return {
     name: 'faultline:launcher',
     async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: LAUNCHER_SCRIPT, source: await bundleWorker(ENTRY) })
+      const libraries = new BundledLibraries()
+      const code = await bundleWorker(ENTRY, [libraries.plugin()])
+      // The script is all that such a package has of Faultline, so it carries its own notices.
+      const notices = noticesText(libraries.notices()).trim().replace(/^/gm, '// ')
+      this.emitFile({ type: 'asset', fileName: LAUNCHER_SCRIPT, source: `${code}\n${notices}\n` })
     },
   }
 }

@@ -18,7 +18,9 @@ export interface GraderPackage {
 /** Only a copy of the source has this program. The installed command packs its own folder. */
 const MAKER = path.join(ROOT, 'tools/autograder-package.ts')
 /** What grading does not read. The docs, lessons and templates also show solved code. */
-const LEFT_OUT = new Set(['packed', 'docs', 'deploy', 'lessons', 'sandbox-templates', 'node_modules', 'README.md'])
+const LEFT_OUT = new Set(['packed', 'docs', 'deploy', 'lessons', 'sandbox-templates', 'node_modules'])
+/** The pages at the top of the package link to the docs. */
+const isLeftOut = (name: string): boolean => LEFT_OUT.has(name) || /^[^/]+\.md$/.test(name)
 
 /** [AG1] Packs this version of Faultline. The same version gives the same bytes, whatever the lesson. */
 export function graderPackage(): Promise<GraderPackage> {
@@ -34,7 +36,7 @@ async function packed(folder: string, image: string): Promise<GraderPackage> {
   // The image is added unpacked, because an autograder starts in a new container each time.
   const files = new Map([
     ...listFiles(image).map((name) => [`public/sandbox/${name}`, path.join(image, name)] as const),
-    ...listFiles(folder, (name) => LEFT_OUT.has(name)).map((name) => [name, path.join(folder, name)] as const),
+    ...listFiles(folder, isLeftOut).map((name) => [name, path.join(folder, name)] as const),
   ])
   const entries = [...files].map(([name, file]) => {
     const body = fs.readFileSync(file)

@@ -11,12 +11,12 @@ import { ROOT } from '../system/paths.ts'
 const ENTRY = path.join(ROOT, 'src/runtime/local/worker.ts')
 const FILE = 'sandbox/worker.js'
 
-export function sandboxWorker(): Plugin {
+export function sandboxWorker(plugins: Plugin[] = []): Plugin {
   return {
     name: 'faultline:sandbox-worker',
     apply: (config) => config.mode !== 'test',
     async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: FILE, source: await bundleWorker() })
+      this.emitFile({ type: 'asset', fileName: FILE, source: await bundleWorker(ENTRY, plugins) })
     },
     configureServer(server) {
       server.middlewares.use(`/${FILE}`, (_request, response) => {
@@ -32,7 +32,7 @@ export function sandboxWorker(): Plugin {
   }
 }
 
-export async function bundleWorker(entry: string = ENTRY): Promise<string> {
+export async function bundleWorker(entry: string = ENTRY, plugins: Plugin[] = []): Promise<string> {
   if (!fs.existsSync(entry))
     throw new Error(`${path.relative(ROOT, entry)} is missing: without it no lab runs in the page.`)
   const output = await build({
@@ -41,7 +41,7 @@ export async function bundleWorker(entry: string = ENTRY): Promise<string> {
     publicDir: false,
     logLevel: 'warn',
     define: { 'process.env.NODE_ENV': '"production"' },
-    plugins: [nodeStubs()],
+    plugins: [nodeStubs(), ...plugins],
     build: {
       write: false,
       target: 'es2024',

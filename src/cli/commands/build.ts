@@ -18,7 +18,7 @@ import { refuseOtherFile, scosOfPackage, type PackageKind } from '../lms/package
 import { writePackage } from '../lms/write-package.ts'
 import { openInBrowser } from '../open/browser.ts'
 import { indexSetting } from '../packages/index-setting.ts'
-import { dim, plain, say, strong } from '../print.ts'
+import { dim, plain, say, strong, warn } from '../print.ts'
 import { siteCourse } from '../site/course.ts'
 
 export interface BuildCommand {
@@ -84,7 +84,7 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
       const scos = scosOfPackage(out)
       say(`\n${adviceOn(scos)}`)
       const warning = warningOn(before, scos)
-      if (warning !== null) process.stderr.write(`\nwarning: ${warning}\n`)
+      if (warning !== null) warn(`\nwarning: ${warning}`)
     }
     return OK
   }

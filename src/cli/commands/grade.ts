@@ -24,6 +24,7 @@ import { summaryOf } from '../grade/summary.ts'
 import { resultsCsv, resultsJson, resultsJunit } from '../grade/tables.ts'
 import { say, sayJson } from '../print.ts'
 import { courseVersion, faultlineVersion } from '../versions.ts'
+import { withManualPaths } from '../manual-paths.ts'
 
 export interface GradeCommand extends ClassInputs, Batch {
   column?: string
@@ -89,7 +90,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const stale = staleGradebooks(out, Object.keys(gradebooks)).map(
     (file) => `${file} is from an earlier run. Give --gradebook to write it again.`,
   )
-  process.stderr.write(summaryOf({ ...results, notes: [...results.notes, ...stale] }))
+  process.stderr.write(withManualPaths(summaryOf({ ...results, notes: [...results.notes, ...stale] })))
   const { standings, ungraded, missing, unused, problems } = results
   const graded = new Set(standings.map(({ learner }) => learner)).size
   const paths = (files: object): string =>

@@ -9,6 +9,7 @@ import { UsageError } from '../errors.ts'
 import { projectFilesIn, readFolder } from '../folder.ts'
 import { hostToken } from '../open/token.ts'
 import { plain } from '../print.ts'
+import { withManualPaths } from '../manual-paths.ts'
 
 export interface KubectlCommand {
   control: number
@@ -63,7 +64,7 @@ class Attachment {
 
   #print(event: LabEvent): void {
     if (event.kind !== 'kubectl' || event.id !== this.#id) return
-    process.stderr.write(plain(event.stderr))
+    process.stderr.write(withManualPaths(plain(event.stderr)))
     process.stdout.write(plain(event.stdout))
     if (event.code !== undefined) this.#code.resolve(event.code)
   }

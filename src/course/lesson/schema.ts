@@ -51,7 +51,9 @@ const specKeys = (value: object): string[] =>
 const scopeKeys = (): string[] => Object.keys(faultScopeSchema.shape)
 
 const requestSchema = z.strictObject({
-  name: text.describe('What the button says; links use it in lower case with hyphens: [send it](request:create-order)'),
+  name: text.describe(
+    'What the button says; links use it in lower case with hyphens: `[send it](request:create-order)`',
+  ),
   method: z
     .enum(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'])
     .default('GET')
@@ -72,7 +74,9 @@ const requestSchema = z.strictObject({
 })
 
 const faultSchema = z.strictObject({
-  name: text.describe('What the button says; links use it in lower case with hyphens: [break it](fault:slow-payments)'),
+  name: text.describe(
+    'What the button says; links use it in lower case with hyphens: `[break it](fault:slow-payments)`',
+  ),
   spec: strictly(faultSpecSchema, specKeys).describe(
     'A fault and its parameters, such as {type: latency, latency: 3000}',
   ),

@@ -41,8 +41,8 @@ declare module 'virtual:package-extras' {
   export default extras
 }
 
-/** docs/teaching/ACCESSIBILITY.md as HTML. */
-declare module 'virtual:accessibility-report' {
-  const html: string
-  export default html
+/** The docs as HTML. */
+declare module 'virtual:manual' {
+  const manual: import('../../contract/manual.ts').Manual
+  export default manual
 }

@@ -21,7 +21,7 @@ const PartPage = lazy(async () => ({ default: (await around()).PartPage }))
 const PartReview = lazy(async () => ({ default: (await around()).PartReview }))
 const ProgressPage = lazy(async () => ({ default: (await around()).ProgressPage }))
 const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
-const AccessibilityPage = lazy(() => import('./pages/AccessibilityPage.tsx'))
+const ManualPage = lazy(() => import('./manual/ManualPage.tsx'))
 const SchoolPages = lazy(() => import('./school/SchoolPages.tsx'))
 const SelfTestPage = lazy(() => import('./self-test/SelfTestPage.tsx'))
 const CertificatePage = lazy(() => import('./certificate/CertificatePage.tsx'))
@@ -187,7 +187,12 @@ function Pages() {
       </Route>
       <Route path="/accessibility">
         <Suspense>
-          <AccessibilityPage />
+          <ManualPage />
+        </Suspense>
+      </Route>
+      <Route path="/manual/*?">
+        <Suspense>
+          <ManualPage />
         </Suspense>
       </Route>
       <Route>

@@ -7,6 +7,7 @@ import { useWorkspace } from '../../stores/index.ts'
 import { Button, Mark } from '../design/index.ts'
 import { TextWithLinks } from '../panels/parts/TextWithLinks.tsx'
 import { FoundItem } from './FoundItem.tsx'
+import { withManualLinks } from '../design/manual-links.tsx'
 import styles from './Breaks.module.css'
 
 const PHASES: Record<BreaksState['phase'], string> = {
@@ -118,7 +119,7 @@ function Tried({
           : `Requests, from ${LIST.format(sources.map((source) => SOURCES[source]))}: ${[...requests].join(', ')}.`}
       </p>
       {notes.map((note) => (
-        <p key={note}>{note}</p>
+        <p key={note}>{withManualLinks(note)}</p>
       ))}
       <p>Faults: {kinds.map(([type, all]) => `${type} (${all.length})`).join(', ')}.</p>
       <p>

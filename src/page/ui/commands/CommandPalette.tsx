@@ -17,6 +17,7 @@ import { findTerms, useCourseText } from '../course/use-course-text.ts'
 import { findInTexts, respelt } from '../course/search-lesson-text.ts'
 import type { Command } from './command.ts'
 import { takeTyping } from './early-input.ts'
+import { MANUAL_SEARCH } from '../../../lib/manual.ts'
 import styles from './CommandPalette.module.css'
 
 export function CommandPalette({
@@ -127,7 +128,7 @@ function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): vo
 
 /**
  * Searches the glossary and the lessons' texts for the typed words. If nothing matches and `orSimilar` is true,
- * searches for similar words.
+ * searches for similar words. The last entry searches the manual.
  */
 function useFound(input: string, orSimilar: boolean): Entry[] {
   const [, navigate] = useLocation()
@@ -150,7 +151,12 @@ function useFound(input: string, orSimilar: boolean): Entry[] {
     })),
   ]
   const found = find(input)
-  return found.length > 0 || !orSimilar
-    ? found
-    : find(respelt(texts, input)).map((entry) => ({ ...entry, group: 'Similar' }))
+  const inCourse =
+    found.length > 0 || !orSimilar
+      ? found
+      : find(respelt(texts, input)).map((entry) => ({ ...entry, group: 'Similar' }))
+  // Until the texts have loaded, the manual would come first and take the focus.
+  if (texts.length === 0 || input.trim().length < 3) return inCourse
+  const run = () => navigate(MANUAL_SEARCH + encodeURIComponent(input.trim()))
+  return [...inCourse, { id: 'search-manual', title: 'Search the manual for this', group: 'Manual', run }]
 }

@@ -43,6 +43,7 @@ export function destinations({ cards }: Pick<AppStores, 'cards'>, goTo: PageActi
     to('verify', 'Verify a certificate', '/verify'),
     to('self-test', 'Test this browser', '/self-test'),
     to('glossary', 'Glossary', '/glossary'),
+    to('manual', 'Manual', '/manual'),
     ...groupByPart(cards).map(({ id, order, title }) => to(`part:${id}`, `Part ${order}: ${title}`, `/part/${id}`)),
     ...cards
       .filter(({ id }) => id !== current)

@@ -21,6 +21,7 @@ export function CourseHeader() {
         {hasIncident && <PageLink href="/today">Incident of the day</PageLink>}
         <PageLink href="/progress">Progress</PageLink>
         <PageLink href="/glossary">Glossary</PageLink>
+        <PageLink href="/manual">Manual</PageLink>
         {school && <PageLink href="/school">{school.store.getState().account ? 'School' : 'Sign in'}</PageLink>}
       </nav>
     </header>

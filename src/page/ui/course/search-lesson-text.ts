@@ -17,7 +17,7 @@ const AROUND = 40
  * Returns the sections that contain every typed word, or a word that begins with it. Those with a match in their title
  * come first.
  */
-export function findInTexts(texts: readonly LessonSearchText[], typed: string): Hit[] {
+export function findInTexts(texts: readonly LessonSearchText[], typed: string, most = MAX_HITS): Hit[] {
   const words = typed
     .toLowerCase()
     .split(/\s+/)
@@ -38,7 +38,7 @@ export function findInTexts(texts: readonly LessonSearchText[], typed: string): 
     }),
   )
   return [...found.filter(({ inTitle }) => inTitle), ...found.filter(({ inTitle }) => !inTitle)]
-    .slice(0, MAX_HITS)
+    .slice(0, most)
     .map(({ hit }) => hit)
 }
 

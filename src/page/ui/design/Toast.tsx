@@ -6,6 +6,7 @@ import { createStore } from 'zustand/vanilla'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
 import { Button, IconButton } from './Button.tsx'
 import { Mark, type Meaning } from './Mark.tsx'
+import { withManualLinks } from './manual-links.tsx'
 import styles from './Toast.module.css'
 
 interface ToastMessage {
@@ -111,7 +112,7 @@ function Toast({ text, meaning, action, onClose }: ToastMessage & { onClose(): v
     <div role="alertdialog" aria-labelledby={id} className={styles.toast}>
       {meaning !== undefined && <Mark meaning={meaning} size={10} />}
       <div id={id} role="alert" className={styles.content}>
-        {escapeBidi(text)}
+        {withManualLinks(escapeBidi(text))}
       </div>
       {action !== undefined && (
         <Button

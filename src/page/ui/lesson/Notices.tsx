@@ -291,7 +291,10 @@ function RunsElsewhere() {
         </>
       }
     >
-      <InlineCode text={fallback.detail} /> <span className={styles.help}>{fallback.help}</span>{' '}
+      <InlineCode text={fallback.detail} />{' '}
+      <span className={styles.help}>
+        <InlineCode text={fallback.help} />
+      </span>{' '}
       {fallback.place === 'webcontainer' && <SelfTestLink />}
     </Notice>
   )

@@ -21,6 +21,7 @@ import rows from '../course/LessonRow.module.css'
 import cta from '../course/MainLink.module.css'
 import { RecordedRun } from '../course/RecordedRun.tsx'
 import { useTitle } from '../use-title.ts'
+import { NOTICES_FILE } from '../../../lib/manual.ts'
 import styles from './CourseIndex.module.css'
 
 export function CourseIndex() {
@@ -45,7 +46,10 @@ export function CourseIndex() {
         <OwnFolder />
       </main>
       <footer className={styles.foot}>
-        <WhereLabsRun /> <Link href="/accessibility">Accessibility</Link>
+        <WhereLabsRun /> <Link href="/manual">Manual</Link> · <Link href="/accessibility">Accessibility</Link> ·{' '}
+        <a href={NOTICES_FILE} target="_blank">
+          Licences
+        </a>
         <ProgressProblem />
       </footer>
     </div>

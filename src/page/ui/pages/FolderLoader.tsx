@@ -8,6 +8,7 @@ import { Button } from '../design/Button.tsx'
 import { LessonSkeleton } from './LessonSkeleton.tsx'
 import { Message } from './Message.tsx'
 import { Opened } from './Opened.tsx'
+import { withManualLinks } from '../design/manual-links.tsx'
 
 /**
  * Opens a folder of the learner's machine: the one that `faultline open` serves, the last open one, or, with `choose`,
@@ -46,7 +47,7 @@ function OpenFolder({ title, folder, choose }: { title: string; folder(): Promis
             </>
           }
         >
-          {error.message}
+          {withManualLinks(error.message)}
         </Message>
       )}
     />

@@ -8,6 +8,7 @@ import { LessonLoader } from './LessonLoader.tsx'
 import { LessonSkeleton } from './LessonSkeleton.tsx'
 import { Message } from './Message.tsx'
 import { Opened } from './Opened.tsx'
+import { withManualLinks } from '../design/manual-links.tsx'
 
 type Reading =
   | { state: 'reading' }
@@ -69,7 +70,7 @@ function FolderRun({ link, isEmbedded }: { link: RunLink; isEmbedded: boolean })
             </Button>
           }
         >
-          {error.message}
+          {withManualLinks(error.message)}
         </Message>
       )}
     />

@@ -120,7 +120,7 @@ function Option({ kind, chosen, now, title, onChoose, children }: OptionProps) {
         {kind === now && fallback !== null && (
           <p>
             <strong>Unavailable, so labs run in this page:</strong> <InlineCode text={fallback.detail} />{' '}
-            {fallback.help}
+            <InlineCode text={fallback.help} />
           </p>
         )}
       </div>

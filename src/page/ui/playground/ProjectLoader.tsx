@@ -5,6 +5,7 @@ import { useAppStores } from '../../stores/index.ts'
 import { Button } from '../design/Button.tsx'
 import { Message } from '../pages/Message.tsx'
 import { Opened } from '../pages/Opened.tsx'
+import { withManualLinks } from '../design/manual-links.tsx'
 
 /** Opens a project of the playground. */
 export default function ProjectLoader({ id }: { id: string }) {
@@ -21,7 +22,7 @@ export default function ProjectLoader({ id }: { id: string }) {
           action={<Button onPress={again}>Try again</Button>}
           other={<Link href="/playground">Go to the playground</Link>}
         >
-          {error.message}
+          {withManualLinks(error.message)}
         </Message>
       )}
     />

@@ -14,6 +14,7 @@ import { ExceptionNote } from '../http/ExceptionNote.tsx'
 import { wholeView } from '../shared-state/moment.ts'
 import { FailureMessage } from './FailureMessage.tsx'
 import { FindPointOfNoReturn, PointOfNoReturn } from './PointOfNoReturn.tsx'
+import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './ChecksPanel.module.css'
 
 const WORDS: Record<CheckResult['outcome'], string> = {
@@ -160,7 +161,7 @@ function Why({ summary }: { summary: CheckSummary }) {
         <details>
           <summary>What pytest says</summary>
           <pre className={styles.explanation} tabIndex={0}>
-            {shown.explanation}
+            {withManualLinks(shown.explanation)}
           </pre>
         </details>
       )}
@@ -219,7 +220,7 @@ function Hint({ hint }: { hint: string }) {
 function Traceback({ result: { notStarted } }: { result: CheckResult }) {
   return notStarted?.traceback ? (
     <pre className={styles.explanation} tabIndex={0}>
-      {notStarted.traceback}
+      {withManualLinks(notStarted.traceback)}
     </pre>
   ) : null
 }

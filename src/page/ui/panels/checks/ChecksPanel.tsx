@@ -20,6 +20,7 @@ import { Button, EmptyState, Kbd, Mark, Skeleton, InlineCode } from '../../desig
 import { byReason } from './by-reason.ts'
 import { CheckItem, CheckItemUnderWay, SameFailure } from './CheckItem.tsx'
 import { TextWithLinks } from '../parts/TextWithLinks.tsx'
+import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './ChecksPanel.module.css'
 
 const SeenByInstructor = lazy(() => import('../../school/SeenByInstructor.tsx'))
@@ -112,7 +113,7 @@ export function ChecksPanel() {
           <InlineCode text={isOwn && failure.title === CHECKS_BROKEN ? ownHelp(failure.detail) : failure.help} />
         </EmptyState>
         <pre className={styles.explanation} tabIndex={0}>
-          {isOwn ? <TextWithLinks text={failure.detail} /> : failure.detail}
+          {isOwn ? <TextWithLinks text={failure.detail} /> : withManualLinks(failure.detail)}
         </pre>
         {order.length > 0 && list}
       </div>

@@ -7,6 +7,7 @@ import { Button, IconButton } from '../../design/index.ts'
 import { pretty } from '../http/pretty.ts'
 import { readStop, stopLike } from '../shared-state/breakpoint-text.ts'
 import { LongText, SHOWN_CHARS } from '../parts/LongText.tsx'
+import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './EventsPanel.module.css'
 
 /** All fields of an event. Everything is rendered as text, whatever a service has put into it. */
@@ -57,7 +58,7 @@ function StopAtNext({ event }: { event: LabEvent }) {
 const COMMON = new Set(['seq', 't', 'kind'])
 
 const Value = ({ name, text }: { name: string; text: string }) =>
-  text.length > SHOWN_CHARS ? <LongText name={`${name}.txt`} text={text} label={name} /> : text
+  text.length > SHOWN_CHARS ? <LongText name={`${name}.txt`} text={text} label={name} /> : withManualLinks(text)
 
 function Row({ name, children }: { name: string; children: ReactNode }) {
   return (

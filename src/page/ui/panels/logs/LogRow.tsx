@@ -6,6 +6,8 @@ import type { Place } from '../parts/code-references.ts'
 import { LEVEL_CHARS, LEVEL_WORDS, LevelMark } from './levels.tsx'
 import styles from './LogsPanel.module.css'
 import { isPlain, piecesOf } from './ruler.tsx'
+import { withManualLinks } from '../../design/manual-links.tsx'
+import { manualReferences } from '../../../../lib/manual.ts'
 
 const STDERR = 'err '
 
@@ -121,7 +123,9 @@ function Line({
             </span>
           )
         })
-  const text = place === undefined ? whole : <PlaceLink place={place}>{whole}</PlaceLink>
+  // One link cannot contain another.
+  const text =
+    place === undefined || manualReferences(line).length > 0 ? whole : <PlaceLink place={place}>{whole}</PlaceLink>
   return lead > 0 ? text : <span className={styles.line}>{text}</span>
 }
 
@@ -134,13 +138,13 @@ function withFields(line: string, from: number, to: number, fields: readonly Fie
     if (begin >= end) continue
     const middle = Math.min(end, Math.max(begin, field.from + name.length + 1))
     parts.push(
-      line.slice(at, begin),
+      withManualLinks(line, at, begin),
       <span key={begin} className={styles.field} data-name={name} data-value={value}>
         <i>{line.slice(begin, middle)}</i>
-        {line.slice(middle, end)}
+        {withManualLinks(line, middle, end)}
       </span>,
     )
     at = end
   }
-  return parts.length === 0 ? line.slice(from, to) : [...parts, line.slice(at, to)]
+  return parts.length === 0 ? withManualLinks(line, from, to) : [...parts, withManualLinks(line, at, to)]
 }

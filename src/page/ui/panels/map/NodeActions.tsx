@@ -10,6 +10,7 @@ import type { MapNode } from './map-content.ts'
 import { NodeViews } from './NodeViews.tsx'
 import styles from './ServiceMap.module.css'
 import { WorkloadActions } from './WorkloadActions.tsx'
+import { withManualLinks } from '../../design/manual-links.tsx'
 
 /** The actions on a service, and the history that explains its state. */
 export default function NodeActions({ node, status, onDone }: { node: MapNode; status: LabStatus; onDone(): void }) {
@@ -26,9 +27,9 @@ export default function NodeActions({ node, status, onDone }: { node: MapNode; s
         {node.title}
         {node.broker !== '' && ` (${node.broker})`}
       </h3>
-      <p className={styles.popoverText}>{storyOf(node)}</p>
+      <p className={styles.popoverText}>{withManualLinks(storyOf(node))}</p>
       {node.fleet && <p className={styles.popoverText}>{`Its environments: ${fleetStory(node.fleet)}.`}</p>}
-      {node.lastError !== '' && <p className={styles.popoverText}>Last error: {node.lastError}</p>}
+      {node.lastError !== '' && <p className={styles.popoverText}>Last error: {withManualLinks(node.lastError)}</p>}
       <NodeViews node={node} onDone={onDone} />
       <ArmedFaults faults={node.faults} status={status} onDone={onDone} />
       {status.why !== '' && <p className={styles.why}>{status.why}</p>}

@@ -1,6 +1,7 @@
 import { Download } from 'lucide-react'
 import { bytesText } from '../../../../views/reducers/index.ts'
 import { Button, saveAs } from '../../design/index.ts'
+import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './LongText.module.css'
 
 /**
@@ -25,7 +26,7 @@ export function LongText({
   return (
     <>
       <pre className={className} tabIndex={0} aria-label={label}>
-        {isCut ? text.slice(0, SHOWN_CHARS) : text}
+        {withManualLinks(text.slice(0, SHOWN_CHARS))}
       </pre>
       {isCut && (
         <p className={styles.cut}>

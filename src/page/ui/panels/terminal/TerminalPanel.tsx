@@ -10,6 +10,7 @@ import {
 import { Button, classes, Kbd, passesByTabs } from '../../design/index.ts'
 import { useIsTouch } from '../../use-media-query.ts'
 import { takeTyping } from '../../commands/early-input.ts'
+import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './TerminalPanel.module.css'
 
 /** Each lesson has one terminal, so that a reopened panel shows the same content. */
@@ -113,7 +114,7 @@ function Line({ line: { tone, prompt, text } }: { line: TerminalLine }) {
     // A table that scrolls sideways must be reachable with the keyboard.
     <div className={classes(styles.line, styles[tone])} tabIndex={tone === 'table' ? 0 : undefined}>
       {prompt !== '' && <span className={styles.prompt}>{prompt} </span>}
-      {text}
+      {withManualLinks(text)}
     </div>
   )
 }

@@ -1,0 +1,58 @@
+import { useDeferredValue, useEffect, useMemo } from 'react'
+import manual from 'virtual:manual'
+import { plural } from '../../../lib/plural.ts'
+import { findInTexts, respelt } from '../course/search-lesson-text.ts'
+import { useTitle } from '../use-title.ts'
+import { atHeading } from '../../../lib/manual.ts'
+import styles from './Manual.module.css'
+
+const MOST = 40
+
+function textOf(html: string): string {
+  const template = document.createElement('template')
+  template.innerHTML = html
+  return template.content.textContent.replace(/\s+/g, ' ').trim()
+}
+
+/** The pages in the form that the lessons' search takes. The index only repeats their titles. */
+const searchTexts = () =>
+  manual.pages.slice(1).map(({ route, sections }) => ({
+    lesson: route,
+    sections: sections.map(({ id, title, html }) => ({ id, title, text: textOf(html) })),
+  }))
+
+function search(texts: ReturnType<typeof searchTexts>, query: string) {
+  if (query.replace(/\s/g, '').length < 3) return { hits: [], summary: 'Type at least three letters.' }
+  for (const spell of [() => query, () => respelt(texts, query)]) {
+    const words = spell()
+    const hits = findInTexts(texts, words, MOST)
+    const count = `${hits.length === MOST ? 'The first ' : ''}${plural(hits.length, 'result')}`
+    if (hits.length > 0) return { hits, summary: `${count} for “${words}”` }
+  }
+  return { hits: [], summary: `No results for “${query}”. Try fewer words, or other ones.` }
+}
+
+export function Results({ query }: { query: string }) {
+  useTitle('Search the manual')
+  const texts = useMemo(() => searchTexts(), [])
+  const typed = useDeferredValue(query.trim())
+  const { hits, summary } = useMemo(() => search(texts, typed), [texts, typed])
+  useEffect(() => void scrollTo(0, 0), [])
+  return (
+    <>
+      <h1>Search the manual</h1>
+      <p role="status">{summary}</p>
+      <ol className={styles.results}>
+        {hits.map(({ lesson: route, section, title, snippet }) => {
+          const page = manual.pages.find((one) => one.route === route)!.sections[0]!.title
+          return (
+            <li key={`${route}:${section}`}>
+              <a href={`#${atHeading(route, section)}`}>{page === title ? title : `${page}: ${title}`}</a>
+              <p>{snippet}</p>
+            </li>
+          )
+        })}
+      </ol>
+    </>
+  )
+}
