@@ -9,3 +9,20 @@ it("the project's own Node knows the flags that save the sandbox compiling", () 
   })
   expect([status, stderr]).toEqual([7, ''])
 })
+
+it.each(['24.16.0', '26.2.0'])(
+  'on Node %s, which cannot drop a permission, the sandbox starts read-only',
+  (version) => {
+    const pretend = `Object.defineProperty(process.versions, 'node', { value: '${version}' }); delete process.permission?.drop`
+    function output(flags: string[], file: string, code: string): string {
+      const address = new URL(`../../src/cli/sandbox/${file}`, import.meta.url)
+      const program = `${pretend}; const loaded = await import(${JSON.stringify(address)}); ${code}`
+      const { stdout, stderr } = spawnSync(process.execPath, [...flags, '-e', program], { encoding: 'utf8' })
+      expect(stderr).toBe('')
+      return stdout
+    }
+    const flags = JSON.parse(output([], 'permissions.ts', 'console.log(JSON.stringify(loaded.FLAGS))')) as string[]
+    expect(flags.join(' ')).not.toContain('--allow-fs-write')
+    expect(output(flags, 'enter-sandbox.ts', 'loaded.giveUpProgram(); console.log("started")')).toBe('started\n')
+  },
+)

@@ -7,6 +7,7 @@ import { MachinePool } from '../../process/pool.ts'
 import { readImage } from '../../process/read-image.ts'
 import { silenceInterpreter } from '../../runtime/engine/silence-console.ts'
 import { collectLessOften } from './garbage-collection.ts'
+import { CAN_DROP } from './permissions.ts'
 import { COMPILED, IMAGE, PROGRAM } from './places.ts'
 
 /** The tools of a process that runs learners' code. */
@@ -62,16 +63,14 @@ export async function openInterpreters(
   return { pool, platform, compiled: { ...compiled, isSnapshotGood: fit === 'fits' } }
 }
 
-/**
- * All modules have been loaded, except those of future threads. (The package may run on Node before 26, which cannot
- * drop permissions.)
- */
+/** All modules have been loaded, except those of future threads. */
 export function giveUpProgram(startsThreads = false): void {
+  if (!CAN_DROP) return
   if (COMPILED !== null) {
     module.flushCompileCache()
     giveUp('fs.write', COMPILED)
   }
-  if (startsThreads || typeof process.permission.drop !== 'function') return
+  if (startsThreads) return
   for (const place of COMPILED === null ? PROGRAM : [...PROGRAM, COMPILED]) giveUp('fs.read', place)
 }
 

@@ -19,6 +19,13 @@ const [COMPILER, NO_FEEDBACK] = process.version.startsWith('v26.')
  */
 export const BRIEF = ['--wasm-tiering-budget=2147483647', '--initial-old-space-size=1024', ...NO_FEEDBACK]
 
+/** `process.permission.drop` came with Node 26.3, and the package also runs on earlier versions. */
+const [MAJOR = 0, MINOR = 0] = process.versions.node.split('.').map(Number)
+export const CAN_DROP = MAJOR > 26 || (MAJOR === 26 && MINOR >= 3)
+
+/** The command runs the code in this cache, so a sandbox gets it only if it can give up the right to write there. */
+const CACHE = CAN_DROP ? COMPILED : null
+
 /**
  * The permissions of the sandbox's process. It may read the sandbox image. Until it has started, it may also read the
  * program, and cache the code that Node compiles from it. It may not make code from strings.
@@ -27,7 +34,7 @@ export const FLAGS = [
   '--disallow-code-generation-from-strings',
   '--permission',
   ...[IMAGE, ...PROGRAM].map((place) => `--allow-fs-read=${place}`),
-  ...(COMPILED === null ? [] : [`--allow-fs-read=${COMPILED}`, `--allow-fs-write=${COMPILED}`]),
+  ...(CACHE === null ? [] : [`--allow-fs-read=${CACHE}`, `--allow-fs-write=${CACHE}`]),
   '--disable-warning=ExperimentalWarning',
   `--max-old-space-size=${HEAP}`,
   ...COMPILER,
@@ -37,4 +44,4 @@ export const FLAGS = [
  * Passes none of the command's own environment, which may hold the user's secrets. Sets Node's compile cache from the
  * start, because a single uncached file would load Node's TypeScript compiler.
  */
-export const ENVIRONMENT = { ...LOCATING, ...(COMPILED === null ? {} : { NODE_COMPILE_CACHE: COMPILED }) }
+export const ENVIRONMENT = { ...LOCATING, ...(CACHE === null ? {} : { NODE_COMPILE_CACHE: CACHE }) }
