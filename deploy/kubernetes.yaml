@@ -68,8 +68,9 @@ spec:
           envFrom:
             - secretRef: { name: school }
           resources:
+            # A job needs up to 2 GB for most lessons, and about 4 GB for the project's fifth milestone.
             requests: { cpu: '2', memory: 4Gi }
-            limits: { memory: 5Gi }
+            limits: { memory: 9Gi }
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
 ---
 apiVersion: v1

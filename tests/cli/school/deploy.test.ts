@@ -30,7 +30,7 @@ function schemaOf(name: string) {
 }
 
 interface Resource {
-  spec: { template?: { spec: { containers: { args: string[] }[] } } }
+  spec: { template?: { spec: { containers: { args: string[]; resources: { limits?: { memory: string } } }[] } } }
 }
 
 const compose = parse(read('compose.yaml'), { merge: true }) as {
@@ -52,6 +52,14 @@ it('the Kubernetes resources fit their schemas', () => {
     expect(schema.safeParse(one).error?.issues ?? []).toEqual([])
     expect(schema.safeParse({ ...one, spec: { ...one.spec, replica: 2 } }).success).toBe(false)
   }
+})
+
+it('a worker in Kubernetes has memory for the largest lesson in all of its jobs at once', () => {
+  const containers = resources.flatMap(({ spec }) => spec.template?.spec.containers ?? [])
+  const worker = containers.find(({ args }) => args[0] === 'worker')!
+  const jobs = Number(/--jobs=(\d+)/.exec(worker.args.join(' '))![1])
+  const gibibytes = Number(/^(\d+)Gi$/.exec(worker.resources.limits!.memory)![1])
+  expect(gibibytes).toBeGreaterThan(4 * jobs)
 })
 
 it.each(
