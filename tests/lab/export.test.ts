@@ -9,7 +9,7 @@ import { readExported } from '../../src/cli/commands/export.ts'
 import { textsOf } from '../../src/contract/files.ts'
 import type { Lesson, SavedFault } from '../../src/contract/lesson.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { imageOf } from '../../src/lab/export/dockerfile.ts'
+import { imageOf, pinsIn } from '../../src/lab/export/dockerfile.ts'
 import { exportProject } from '../../src/lab/export/project.ts'
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url))
@@ -116,6 +116,18 @@ describe('a project for one’s own machine', () => {
       expect(imported.filter(([, needed]) => !(needed in made))).toEqual([])
       expect(imported.length).toBeGreaterThan(10)
     }
+  })
+
+  it('never pins both functions-framework and cloudevents, whose versions in the sandbox conflict', () => {
+    const pinnedIn = (list: string | undefined) => list!.match(/^(cloudevents|functions-framework)(?===)/gm)
+    expect(pinnedIn(project['orders/requirements.txt'])).toEqual(['cloudevents'])
+    const pins = pinsIn('cloudevents==2.2.0\nfunctions-framework==3.10.2\n')
+    const orders = lab.services[0]!
+    for (const image of [
+      imageOf('orders', [{ ...orders, command: ['functions-framework', '--target=hello'] }], files, pins),
+      imageOf('orders', [orders], { ...files, 'orders/main.py': 'import functions_framework\n' }, pins),
+    ])
+      expect(pinnedIn(image['orders/requirements.txt'])).toEqual(['functions-framework'])
   })
 
   it('a Dockerfile installs what the service declares, and the server that its command names', () => {

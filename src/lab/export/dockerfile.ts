@@ -64,13 +64,23 @@ export function imageOf(
       ...(install !== null && programs.length > 0 ? [`RUN pip install --no-cache-dir ${programs.join(' ')}`] : []),
       '',
     ].join('\n'),
-    ...(install === null
-      ? {
-          [at('requirements.txt')]:
-            `# All that the sandbox has, in its versions.\n${[...pins].map(([name, version]) => `${WITH_EXTRA[name] ?? name}==${version}\n`).join('')}`,
-        }
-      : {}),
+    ...(install === null && {
+      [at('requirements.txt')]: requirementsOf(pins, usesFunctionsFramework(at(''), programs, files)),
+    }),
   }
+}
+
+const usesFunctionsFramework = (folder: string, programs: readonly string[], files: Files): boolean =>
+  programs.includes('functions-framework') ||
+  Object.keys(files).some((name) => name.startsWith(folder) && textOf(files, name)?.includes('functions_framework'))
+
+/** functions-framework requires an earlier cloudevents than the sandbox's, so pip refuses a list that pins both. */
+function requirementsOf(pins: ReadonlyMap<string, string>, withFunctionsFramework: boolean): string {
+  const leftOut = withFunctionsFramework ? 'cloudevents' : 'functions-framework'
+  const lines = [...pins]
+    .filter(([name]) => name !== leftOut)
+    .map(([name, version]) => `${WITH_EXTRA[name] ?? name}==${version}\n`)
+  return `# All that the sandbox has, in its versions.\n${lines.join('')}`
 }
 
 const WITH_REQUIREMENTS = 'pip install --no-cache-dir -r requirements.txt'
