@@ -38,6 +38,8 @@ export const FLAGS = [
   '--disable-warning=ExperimentalWarning',
   `--max-old-space-size=${HEAP}`,
   ...COMPILER,
+  // Threads and checks need JSPI, which is on by default from Node 25.
+  ...(MAJOR === 24 ? ['--experimental-wasm-jspi'] : []),
 ]
 
 /**
