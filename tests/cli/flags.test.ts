@@ -23,7 +23,7 @@ it.each(['24.16.0', '26.2.0'])(
     }
     const flags = JSON.parse(output([], 'permissions.ts', 'console.log(JSON.stringify(loaded.FLAGS))')) as string[]
     expect(flags.join(' ')).not.toContain('--allow-fs-write')
-    // Node 24 runs no check without this flag, but the Node that stands in for it here does not need it.
+    // Node 24.16 runs no check without this flag, but the Node that stands in for it here does not need it.
     const jspi = '--experimental-wasm-jspi'
     expect(flags.includes(jspi)).toBe(version.startsWith('24.'))
     const others = flags.filter((flag) => flag !== jspi)

@@ -38,7 +38,7 @@ export const FLAGS = [
   '--disable-warning=ExperimentalWarning',
   `--max-old-space-size=${HEAP}`,
   ...COMPILER,
-  // Threads and checks need JSPI, which is on by default from Node 25.
+  // Threads and checks need JSPI, which earlier releases of Node 24 have only behind a flag.
   ...(MAJOR === 24 ? ['--experimental-wasm-jspi'] : []),
 ]
 
