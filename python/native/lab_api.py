@@ -94,6 +94,9 @@ class LabApi:
     def image(self, **_asked):
         raise OnlySimulated('the layers of an image; `docker build` and `docker history` show them')
 
+    def bill(self, **_asked: object) -> None:
+        raise OnlySimulated('the bill: only the simulated cloud meters what functions use')
+
     def test_rules(self, **_asked):
         raise OnlySimulated('unit tests for alerting rules; `promtool test rules` runs them')
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from .wire import LabError
 
-type Way = str | int
+Way = str | int
 
 # For each way to fail: what the dependency does, and the arguments of `lab.arm` that cause it.
 LINK_WAYS: dict[Way, tuple[str, dict[str, Any]]] = {

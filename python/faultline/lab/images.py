@@ -1,5 +1,7 @@
 """What `docker build` would make of one of the learner's folders."""
 
+from __future__ import annotations
+
 from dataclasses import dataclass
 from typing import Any
 
