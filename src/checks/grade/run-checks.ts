@@ -94,6 +94,7 @@ class Session {
   /** The current check. */
   #check: Check | null = null
   #broken = ''
+  #hasCollected = false
   #output = ''
   /** An error of the grader itself while it served the judge. */
   #failure: unknown = null
@@ -187,6 +188,7 @@ class Session {
   }
 
   async #collected(checks: Check[]): Promise<Answer> {
+    this.#hasCollected = true
     const planned = checks.map(({ id, title, seed, points, hidden }) => ({ id, title, seed, points, hidden }))
     this.#listener.collected?.(checks.length, planned)
     if (this.#deps.shared && checks.length > 0 && this.#broken === '')
@@ -343,7 +345,8 @@ class Session {
   #errorOf({ code, detail }: { code: number; detail: string }): string {
     if (this.#broken !== '') return this.#broken
     if (this.#check !== null) return this.#lost(this.#check, detail || `it ended with code ${code}`)
-    if (code === 0 || code === TESTS_FAILED) return ''
+    // Python also ends with 1 if it crashes before pytest has begun.
+    if (this.#hasCollected && (code === 0 || code === TESTS_FAILED)) return ''
     if (code === NOTHING_COLLECTED) return this.#nothingCollected()
     const tail = this.#output.trimEnd().split('\n').slice(-OUTPUT_LINES).join('\n')
     return `pytest ended with code ${code}${detail ? ` (${detail})` : ''}${tail ? `:\n${tail}` : ''}`

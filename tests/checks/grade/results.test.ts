@@ -6,6 +6,14 @@ import { ONE, TWO } from './labs.ts'
 vi.setConfig({ testTimeout: 90_000 })
 
 describe('results', () => {
+  it('a judge that ends before it has collected the checks gives an error, not 0 of 0 points', async () => {
+    const graded = await grade(ONE, {
+      'checks/conftest.py': 'import pytest\n\ndef pytest_sessionstart():\n    pytest.exit("gave up", returncode=1)\n',
+      'checks/test_one.py': 'def test_one(lab):\n    pass\n',
+    })
+    expect(graded.error).toMatch(/pytest ended with code 1.*gave up/s)
+  })
+
   it('reads every marker, and runs each check on its seeds', async () => {
     const graded = await grade(
       ONE,
