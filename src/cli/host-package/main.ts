@@ -6,6 +6,7 @@ import { explain } from '../explain-error.ts'
 import { IDLE_FRAME, withHostOptions } from '../host/options.ts'
 import { dim, say } from '../print.ts'
 import { createProcessRuntime } from '../sandbox/index.ts'
+import { NEEDS_JSPI_FLAG } from '../sandbox/permissions.ts'
 import { BRIDGE } from './bridge.ts'
 import { IMAGE, KEPT, WORKER } from './places.ts'
 import { stdioCommand } from './stdio.ts'
@@ -28,7 +29,7 @@ function openRuntime(): SandboxRuntime {
 
 /** Threads, `time.sleep` and blocking sockets each need a separate stack, which requires an engine with JSPI. */
 function sayWhatIsMissing(): void {
-  if ('Suspending' in WebAssembly) return
+  if ('Suspending' in WebAssembly || (NEEDS_JSPI_FLAG && !inWebContainer)) return
   say(
     dim(
       `Node ${process.versions.node} has no JSPI: async services run, but a call that would block (time.sleep, a lock, requests) raises an error. Node 24 and later have it.`,

@@ -23,6 +23,9 @@ export const BRIEF = ['--wasm-tiering-budget=2147483647', '--initial-old-space-s
 const [MAJOR = 0, MINOR = 0] = process.versions.node.split('.').map(Number)
 export const CAN_DROP = MAJOR > 26 || (MAJOR === 26 && MINOR >= 3)
 
+/** Threads and checks need JSPI, which earlier releases of Node 24 have only behind a flag. */
+export const NEEDS_JSPI_FLAG = MAJOR === 24
+
 /** The command runs the code in this cache, so a sandbox gets it only if it can give up the right to write there. */
 const CACHE = CAN_DROP ? COMPILED : null
 
@@ -38,8 +41,7 @@ export const FLAGS = [
   '--disable-warning=ExperimentalWarning',
   `--max-old-space-size=${HEAP}`,
   ...COMPILER,
-  // Threads and checks need JSPI, which earlier releases of Node 24 have only behind a flag.
-  ...(MAJOR === 24 ? ['--experimental-wasm-jspi'] : []),
+  ...(NEEDS_JSPI_FLAG ? ['--experimental-wasm-jspi'] : []),
 ]
 
 /**
