@@ -17,10 +17,10 @@ concurrency:
 jobs:
   shard:
     runs-on: ubuntu-24.04
-    # Debian 13 has a package for each of the three browser engines.
     container:
-      image: node:22-trixie
-      options: --init --shm-size=2g
+      image: node:22-bookworm
+      # WebKit and the exported lessons run in namespaces of their own.
+      options: --privileged --init --shm-size=2g
     timeout-minutes: 90
     strategy:
       fail-fast: false
@@ -32,6 +32,11 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - run: npm install --global npm@11
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/install-programs
       - run: npm run test:all -- --shard ${{ matrix.shard }}/${{ strategy.job-total }} --workers 2

@@ -21,7 +21,10 @@ async function bench(signal: AbortSignal, ...args: string[]): Promise<Ended> {
   return { code: child.exitCode, stdout, stderr }
 }
 
-it.for(Object.keys(CASES))('%s', { timeout: HANGS_MS }, async (name, context) => {
+/** The batches are those of tools/testing/suites.ts. */
+const BATCHED = Object.keys(CASES).map((name, i) => [name, (i % 4) + 1] as const)
+
+it.for(BATCHED)('%s (batch-%i)', { timeout: HANGS_MS }, async ([name], context) => {
   if (process.platform !== 'linux') context.skip('needs Linux: memory and processor time are read from /proc')
   const { code, stdout, stderr } = await bench(context.signal, name, '--short', '--json')
   if (code === NO_PEER) context.skip(stderr.slice(stderr.indexOf('The peer is missing')).trim())
@@ -37,7 +40,7 @@ it.for(Object.keys(CASES))('%s', { timeout: HANGS_MS }, async (name, context) =>
   expect([peer, ratio]).toEqual(hasPeer ? [finite, finite] : [null, null])
 })
 
-it('the figures of a short form are neither judged nor recorded', async ({ signal }) => {
+it('the figures of a short form are neither judged nor recorded (batch-1)', async ({ signal }) => {
   const shown = await bench(signal, 'sim-kernel', 'limits-line', 'idle', '--short')
   expect(shown.stdout).toMatch(/^idle .* 20,000 ms .* x$/m)
   expect(shown.stdout).toMatch(/^\| one line \| 100 kB: .* MB \| {2}\| {2}\|$/m)
@@ -45,7 +48,7 @@ it('the figures of a short form are neither judged nor recorded', async ({ signa
   expect([code, stderr]).toEqual([1, expect.stringContaining('--write does not record them')])
 })
 
-it('a local build is not measured as if it were one for hosts', async (context) => {
+it('a local build is not measured as if it were one for hosts (batch-1)', async (context) => {
   if (fs.existsSync(path.join(DIST, 'sandbox', 'first.xz')))
     context.skip('dist/ is built for hosts: delete it, and run npm run build -- --local')
   for (const name of ['first-visit', 'lighthouse']) {

@@ -115,7 +115,14 @@ describe('a run with a time limit', () => {
     const queue = new Queue(inTurns(JOBS, () => undefined, 0))
     const taken = JOBS.flatMap(() => queue.take(-1) ?? []).filter(({ tier }) => tier !== 'quick')
     expect(new Set(taken.map(({ suite }) => suite))).toEqual(
-      new Set(['package', 'solutions', 'browser-certificate', 'browser-school-journey']),
+      new Set([
+        'package',
+        'solutions',
+        'browser-certificate',
+        'browser-school-journey',
+        'released',
+        'browser-released',
+      ]),
     )
   })
 
@@ -140,6 +147,14 @@ describe('a run with a time limit', () => {
     queue.finish(queue.take(2 * usual)!, 4 * usual)
     expect([queue.take(2 * usual), namesOf(queue.waiting)]).toEqual([undefined, ['b']])
   })
+})
+
+it('the batches of a serial suite run one after the other', () => {
+  const queue = new Queue(named(JOBS, ['benchmarks']))
+  const first = queue.take(Infinity)!
+  expect(queue.take(Infinity)).toBeUndefined()
+  queue.finish(first, 1)
+  expect(queue.take(Infinity)?.name).toBe('benchmarks/batch-2')
 })
 
 it('reports tests that skip themselves or are in no batch, but not those of another batch', () => {

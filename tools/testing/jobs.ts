@@ -2,7 +2,7 @@ import { filesOf, quickFiles, runnerOf, type Runner } from './places.ts'
 import { SUITES, type Suite } from './suites.ts'
 
 /** The unit that is scheduled, timed and recorded: a part of the quick tests, a suite, or one batch of a suite. */
-export interface Job {
+export interface Job extends Pick<Suite, 'isSerial'> {
   name: string
   /** Its suite, or its part of the quick tests. */
   suite: string
@@ -53,12 +53,12 @@ export function quickJobs(): Job[] {
 }
 
 function jobsOf(suite: Suite): Job[] {
-  const { name, batches, isCore } = suite
+  const { name, batches, isCore, isSerial } = suite
   const files = filesOf(suite)
   const [runner, ...others] = new Set(files.map(runnerOf))
   if (!runner || others.length > 0)
     throw new Error(`tools/testing/suites.ts: ${name} needs test files, either all for Node or all for the browser`)
-  const job: Job = { name, suite: name, tier: isCore ? 'core' : 'rotating', runner, files }
+  const job: Job = { name, suite: name, tier: isCore ? 'core' : 'rotating', runner, files, isSerial }
   return batches?.map((own) => ({ ...job, name: `${name}/${own}`, batch: { own, all: batches } })) ?? [job]
 }
 

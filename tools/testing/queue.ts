@@ -19,12 +19,14 @@ export class Queue {
 
   /** Only rotating jobs are held back for lack of time. */
   take(secondsLeft: number): Job | undefined {
-    const fitting = this.waiting.filter(
+    const running = [...this.#running]
+    const free = this.waiting.filter((job) => !job.isSerial || running.every(({ suite }) => suite !== job.suite))
+    const fitting = free.filter(
       (job) => job.tier !== 'rotating' || expectedSeconds(job) * this.#slowdown * MARGIN < secondsLeft,
     )
     const due = fitting.filter(({ tier }) => tier === fitting[0]!.tier)
     // A browser needs more than one core, so it is paired with a Node job for as long as there are any.
-    const hasBrowser = [...this.#running].some(({ runner }) => runner === 'browser')
+    const hasBrowser = running.some(({ runner }) => runner === 'browser')
     const job = due.find(({ runner }) => (runner === 'browser') !== hasBrowser) ?? due[0]
     if (job === undefined) return undefined
     this.waiting.splice(this.waiting.indexOf(job), 1)

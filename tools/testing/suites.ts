@@ -14,6 +14,8 @@ export interface Suite {
   isCore?: true
   /** Splits a long suite into jobs, by a word in the names of its tests. */
   batches?: string[]
+  /** Its batches share files, so they must not run side by side. */
+  isSerial?: true
 }
 
 /**
@@ -82,9 +84,17 @@ export const SUITES: Suite[] = [
       'tests/cli/variants.test.ts',
     ],
   },
+  {
+    name: 'benchmarks',
+    files: ['tests/bench/short.test.ts'],
+    batches: [1, 2, 3, 4].map((n) => `batch-${n}`),
+    isSerial: true,
+  },
+  { name: 'released', files: ['tests/surface/released-school.test.ts'], isCore: true },
+  { name: 'browser-released', files: ['tests/browser/released.spec.ts'], isCore: true },
   { name: 'grpc', files: ['tests/process/grpc.test.ts'] },
   { name: 'limits', files: ['tests/process/limits.test.ts'] },
-  { name: 'native', files: ['tests/python/native/machine.test.ts'] },
+  { name: 'native', files: ['tests/python/native/machine.test.ts', 'tests/python/native/compatible.test.ts'] },
   { name: 'psycopg2', files: ['tests/servers/postgres/psycopg2-suite.test.ts'] },
   { name: 'postgres', files: ['tests/servers/postgres/*.test.ts'] },
   { name: 'saved-runs', files: ['tests/runtime/saved-run.test.ts'] },
@@ -121,7 +131,7 @@ export const SUITES: Suite[] = [
     ],
   },
   { name: 'package-from-source', files: ['tests/cli/installed/from-source.test.ts'] },
-  { name: 'package', files: ['tests/cli/installed/*.test.ts'], isCore: true },
+  { name: 'package', files: ['tests/cli/installed/*.test.ts', 'tests/tools/package-contents.test.ts'], isCore: true },
   { name: 'container-lessons', files: ['tests/runtime/webcontainer/lessons.test.ts'] },
   {
     name: 'course-commands',
@@ -165,6 +175,12 @@ export const SUITES: Suite[] = [
     ],
   },
   { name: 'browser-playground-breaks', files: ['tests/browser/playground-breaks.spec.ts'] },
+  { name: 'browser-static-hosts', files: ['tests/browser/static-hosts.spec.ts'] },
+  {
+    name: 'browser-engines',
+    files: ['browsers', 'webkit', 'inference'].map((name) => `tests/browser/${name}.spec.ts`),
+  },
+  { name: 'browser-manual', files: ['tests/browser/page-manual.spec.ts'] },
   { name: 'browser-swarms', files: ['tests/browser/swarm.spec.ts'] },
   { name: 'browser-host', files: ['tests/browser/host*.spec.ts', 'tests/browser/webcontainer.spec.ts'] },
   { name: 'browser-self-test', files: ['tests/browser/self-test.spec.ts'] },
