@@ -3,8 +3,9 @@ import puppeteer from 'puppeteer-core'
 import { findFirefox } from '../../src/cli/browser/firefox.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { hashesInFreshThread, SEEDS } from '../runtime/hashes.ts'
+import { inWebKit } from './webkit.ts'
 
-/** The same seed, files and commands give the same log, byte for byte, in Node, Chromium and Firefox (L1). */
+/** The same seed, files and commands give the same log, byte for byte, in Node and in each browser (L1). */
 const ENTRY = 'tests/runtime/browser-entry.ts'
 const FIREFOX = findFirefox()
 
@@ -47,3 +48,9 @@ test('[L1] Firefox: 50 seeds of a faulty pair hash as on Node', async ({ baseURL
     await browser.close()
   }
 })
+
+test('[L1] WebKit: 50 seeds of a faulty pair hash as on Node', ({ baseURL }) =>
+  inWebKit(baseURL!, async ({ send, evaluate }) => {
+    await send('execute/sync', { script: await bundleWorker(ENTRY), args: [] })
+    expect(await evaluate(runInPage, SEEDS)).toEqual(expected)
+  }))

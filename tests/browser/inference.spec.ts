@@ -5,8 +5,9 @@ import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import type { RunRequest } from '../../src/contract/run.ts'
 import { modelLab } from '../process/inference/lab.ts'
 import { hashesOfRunsInFreshThread } from '../runtime/hashes.ts'
+import { inWebKit } from './webkit.ts'
 
-/** Models return the same bits in Node, Chromium and Firefox. The log, whose hash is compared, contains all of them. */
+/** Models return the same bits in Node and in each browser. The log, whose hash is compared, contains all of them. */
 const ENTRY = 'tests/runtime/browser-entry.ts'
 const FIREFOX = findFirefox()
 const REQUESTS = [modelLab()]
@@ -55,3 +56,9 @@ test('[I20] Firefox returns the same bits as Node', async ({ baseURL }) => {
     await browser.close()
   }
 })
+
+test('[I20] WebKit returns the same bits as Node', ({ baseURL }) =>
+  inWebKit(baseURL!, async ({ send, evaluate }) => {
+    await send('execute/sync', { script: await bundleWorker(ENTRY), args: [] })
+    expect(await evaluate(runInPage, REQUESTS)).toEqual(expected)
+  }))
