@@ -1,5 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { describe } from 'vitest'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { EXAMS, isAsItSays } from './suite.ts'
 
@@ -7,4 +8,7 @@ const [practice, exam] = EXAMS as [string, string]
 
 isAsItSays(practice)
 // The exam is too long for one batch. These names are those of its batches in tools/testing/suites.ts.
-for (const name of ['all-tasks', ...fs.readdirSync(path.join(ROOT, exam, 'tasks'))]) isAsItSays(exam, '--mutant', name)
+isAsItSays(exam, '--mutant', 'all-tasks')
+const tasks = fs.readdirSync(path.join(ROOT, exam, 'tasks'))
+for (const [batch, some] of Map.groupBy(tasks, (_, i) => (i % 4) + 1))
+  describe(`batch-${batch}`, () => isAsItSays(exam, '--mutant', some.join()))

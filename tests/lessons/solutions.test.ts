@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import type { LessonReport } from '../../src/cli/check/check-lesson.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
+import { ONE_SANDBOX } from './suite.ts'
 
 const lessons = fs.globSync('*/*/lesson.md', { cwd: path.join(ROOT, 'lessons') }).sort()
 
@@ -16,7 +17,7 @@ for (const [part, { length }] of Map.groupBy(lessons, (file) => file.split(path.
       `lessons/${part}`,
       '--solution',
       '--json',
-      '--jobs=1',
+      ...ONE_SANDBOX,
     )
     expect(stderr).toBe('')
     const reports = (JSON.parse(stdout) as { lessons: (LessonReport & { problems: string[] })[] }).lessons

@@ -4,14 +4,16 @@ import { expect, it } from 'vitest'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 
+/** Each further sandbox repeats the first one's warm-up, and the other cores have jobs of their own. */
+export const ONE_SANDBOX = ['--jobs=1', '--sandbox-memory=3000']
+
 /** Expects that `faultline check` finds nothing wrong with a lesson. */
 export function isAsItSays(lesson: string, ...options: string[]): void {
   it(
     `${lesson} is as it says: starter, solution and each mutant, ${options.length > 0 ? options.join(' ') : 'on every seed'}`,
     { timeout: 1_400_000 },
     async () => {
-      // The other cores have jobs of their own, and a second sandbox would repeat the first one's warm-up.
-      const { code, stdout, stderr } = await faultline(ROOT, 'check', lesson, '--jobs=1', ...options)
+      const { code, stdout, stderr } = await faultline(ROOT, 'check', lesson, ...ONE_SANDBOX, ...options)
       expect(stderr).toBe('')
       expect(stdout.split('\n').filter((line) => line.includes('\u2717'))).toEqual([])
       expect(code, stdout).toBe(0)

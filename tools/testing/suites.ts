@@ -33,6 +33,8 @@ export const QUICK = [
   'tests/conformance/runner.test.ts',
 ]
 
+const FOUR_BATCHES = [1, 2, 3, 4].map((n) => `batch-${n}`)
+
 const foldersIn = (folder: string): string[] =>
   fs
     .readdirSync(path.join(ROOT, folder), { withFileTypes: true })
@@ -54,7 +56,7 @@ export const SUITES: Suite[] = [
   {
     name: 'exam-tasks',
     files: ['tests/lessons/exam-tasks.test.ts'],
-    batches: ['03-practice-exam', 'all-tasks', ...foldersIn('lessons/08-capstone/04-exam/tasks')],
+    batches: ['03-practice-exam', 'all-tasks', ...FOUR_BATCHES],
   },
   {
     name: 'exams',
@@ -87,7 +89,7 @@ export const SUITES: Suite[] = [
   {
     name: 'benchmarks',
     files: ['tests/bench/short.test.ts'],
-    batches: [1, 2, 3, 4].map((n) => `batch-${n}`),
+    batches: FOUR_BATCHES,
     isSerial: true,
   },
   { name: 'released', files: ['tests/surface/released-school.test.ts'], isCore: true },

@@ -53,7 +53,7 @@ type Loaded = LoadedLesson & { lesson: SittingLesson }
 
 /**
  * [Z7] Proves a drill or an exam: the model solutions get every point, restarts repair nothing, and no wrong repair
- * counts. `--mutant` names a task, one of its wrong repairs as TASK/NAME, or ALL_TASKS.
+ * counts. `--mutant` names a task, one of its wrong repairs as TASK/NAME, or ALL_TASKS; or several, with commas.
  */
 export async function checkSitting(
   dir: string,
@@ -65,7 +65,9 @@ export async function checkSitting(
   const course = loaded.chosenBy ?? dir
   const note = options.fix ? await archiveEditions(course, [loaded.lesson]) : await archiveNote(course, loaded.lesson)
   if (note !== '') sayOnce(note)
-  const candidates = candidatesOf(loaded, options).filter(({ kind }) => !options.solution || kind === 'solution')
+  const candidates = (options.mutant?.split(',') ?? [undefined])
+    .flatMap((mutant) => candidatesOf(loaded, { ...options, mutant }))
+    .filter(({ kind }) => !options.solution || kind === 'solution')
   return candidates.map((candidate) =>
     workers.run((runtime) => {
       const { plan, commands } = candidate

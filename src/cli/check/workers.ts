@@ -2,11 +2,12 @@ import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { createProcessRuntime } from '../sandbox/index.ts'
 
 /**
- * [G26] A sandbox whose resident memory exceeds this many bytes is replaced before its next task. It holds interpreters,
+ * [G26] A sandbox whose resident memory exceeds this many megabytes is replaced before its next task. It holds interpreters,
  * caches and garbage from earlier tasks, and WebAssembly memory never shrinks. The limit is lower before a new lesson,
  * which gains nothing from the caches and adds the most.
  */
-const MAX_BYTES = { sameLesson: 1000e6, newLesson: 700e6 }
+const MAX_MEGABYTES = 1000
+const PERCENT_BEFORE_NEW_LESSON = 70
 
 /** Makes a sandbox, which reports its resident memory in bytes after each task. */
 type Make = (onMemory: (bytes: number) => void) => SandboxRuntime
@@ -32,12 +33,14 @@ interface Waiting {
  */
 export class Workers {
   readonly #make: Make
+  readonly #maxBytes: { sameLesson: number; newLesson: number }
   readonly #all: Worker[]
   readonly #idle: Worker[]
   readonly #waiting: Waiting[] = []
   #isDisposed = false
 
-  constructor(count: number, make: Make = inProcess) {
+  constructor(count: number, make: Make = inProcess, megabytes = MAX_MEGABYTES) {
+    this.#maxBytes = { sameLesson: megabytes * 1e6, newLesson: (megabytes * 1e6 * PERCENT_BEFORE_NEW_LESSON) / 100 }
     this.#make = make
     this.#all = Array.from({ length: count }, () => ({ runtime: null, bytes: 0, lesson: null }))
     this.#idle = [...this.#all]
@@ -70,7 +73,7 @@ export class Workers {
       return
     }
     this.#waiting.splice(this.#waiting.indexOf(next), 1)
-    if (worker.bytes > (next.lesson === worker.lesson ? MAX_BYTES.sameLesson : MAX_BYTES.newLesson)) retire(worker)
+    if (worker.bytes > this.#maxBytes[next.lesson === worker.lesson ? 'sameLesson' : 'newLesson']) retire(worker)
     worker.lesson = next.lesson
     next.begin(worker)
   }

@@ -21,6 +21,8 @@ import { onInterrupt } from '../interrupt.ts'
 export interface CheckCommand extends CheckOptions {
   json?: boolean
   jobs?: number
+  /** In megabytes. */
+  sandboxMemory?: number
   learner?: boolean
   /** false: run everything, whatever the cache has. */
   cache?: boolean
@@ -34,7 +36,11 @@ const RESULTS = path.join(CACHE, 'checks')
 export async function checkCommand(paths: string[], options: CheckCommand): Promise<number> {
   if (options.fix && options.only !== undefined) throw new UsageError('--fix needs to see every check: leave out -k.')
   const places = (paths.length > 0 ? paths : ['lessons']).flatMap(lessonsIn)
-  const workers = new Workers(options.jobs ?? Math.min(MAX_JOBS, availableParallelism()))
+  const workers = new Workers(
+    options.jobs ?? Math.min(MAX_JOBS, availableParallelism()),
+    undefined,
+    options.sandboxMemory,
+  )
   const release = onInterrupt(() => workers.dispose())
   const started = performance.now()
   const results = resultCache(RESULTS, await checkingVersion(), { reuse: options.cache !== false })

@@ -18,7 +18,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .argument('[path...]', 'lessons or parts, by their folders or their names (default: the whole course)')
     .option(...JSON_OPTION)
     .option('--seeds <list>', "use these seeds instead of the lesson's, such as 1,2,3", asSeeds)
-    .option('--mutant <name>', 'check only this mutant')
+    .option('--mutant <name>', 'check only this mutant; in a drill or an exam, these tasks, separated by commas')
     .addOption(new Option('--solution', 'check only the solution').conflicts('mutant'))
     .option('--quick', 'check each mutant on one seed instead of all')
     .option('--learner', 'show what a learner with the starter reads')
@@ -29,6 +29,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .option('-k, --only <expr>', 'run only the checks that match, as with pytest -k')
     .option('--no-cache', 'run everything, including what has not changed since it last passed')
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)
+    .option('--sandbox-memory <mb>', 'replace a sandbox that has grown beyond this size (default: 1000)', asCount)
     .addHelpText('after', ending('check'))
     .action(async (paths: string[], options: CheckCommand) =>
       done(await (await import('../commands/check.ts')).checkCommand(paths, options)),
