@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { folder, start, until } from './faultline.ts'
 
 const children = (pid: number): number[] =>
-  spawnSync('pgrep', ['-P', String(pid), '-f', 'sandbox/engine'], { encoding: 'utf8' })
+  spawnSync('pgrep', ['-P', String(pid), '-f', 'sandbox/engine|command/child'], { encoding: 'utf8' })
     .stdout.split('\n')
     .filter(Boolean)
     .map(Number)

@@ -32,14 +32,21 @@ it('gives each sandbox a lesson of its own, and lets them share the last one', a
 })
 
 /** Runs tasks in one sandbox at a time. Each names its lesson and the megabytes that it leaves behind. */
-async function sandboxesOf(tasks: [lesson: string, mb: number][]): Promise<{ used: number[]; disposed: number[] }> {
+async function sandboxesOf(
+  tasks: [lesson: string, mb: number][],
+  limit?: number,
+): Promise<{ used: number[]; disposed: number[] }> {
   const made: { runtime: SandboxRuntime; onMemory(bytes: number): void }[] = []
   const disposed: number[] = []
-  const workers = new Workers(1, (onMemory) => {
-    const number = made.length
-    made.push({ runtime: { ...fakeRuntime(), dispose: () => void disposed.push(number) }, onMemory })
-    return made[number]!.runtime
-  })
+  const workers = new Workers(
+    1,
+    (onMemory) => {
+      const number = made.length
+      made.push({ runtime: { ...fakeRuntime(), dispose: () => void disposed.push(number) }, onMemory })
+      return made[number]!.runtime
+    },
+    limit,
+  )
   const used = await Promise.all(
     tasks.map(([lesson, mb]) =>
       workers.run(async (runtime) => {
@@ -62,6 +69,11 @@ it('[G26] replaces a sandbox that has grown, and does so sooner before a new les
       ['c', 300],
     ]),
   ).toEqual({ used: [0, 0, 1, 1, 2], disposed: [0, 1] })
+})
+
+it('[G26] keeps a sandbox up to the size that the user allows', async () => {
+  const tasks = [2900, 3100, 500].map((mb): [string, number] => ['a', mb])
+  expect(await sandboxesOf(tasks, 3000)).toEqual({ used: [0, 0, 1], disposed: [0] })
 })
 
 it('[G26] starts no sandbox once it has been disposed of', async () => {

@@ -92,8 +92,10 @@ describe('the double of @webcontainer/api', () => {
     const program = 'process.stdin.on("data", (line) => { console.error(line.length, line.at(-1)); process.exit() })'
     const { input, output } = await container.spawn('node', ['-e', program])
     await input.getWriter().write(`é${'x'.repeat(2000)}\r`)
+    let printed = ''
+    await output.pipeTo(new WritableStream({ write: (chunk) => void (printed += chunk) }))
     // The first chunk ends in the middle of a character.
-    expect((await Array.fromAsync(output)).join('')).toBe(`\ufffd\ufffd${'x'.repeat(2000)}\r\n1025 10\r\n`)
+    expect(printed).toBe(`\ufffd\ufffd${'x'.repeat(2000)}\r\n1025 10\r\n`)
     container.teardown()
   })
 
