@@ -14,7 +14,7 @@ import { pyodideVersions } from './manifest.ts'
 import { MOUNTS } from './mounts.ts'
 import { compilePackages, compileTree, lazyCompiler } from './packages.ts'
 import { librariesOf } from './packs-step.ts'
-import { limitIosWorkaround } from './ios-workaround.ts'
+import { limitIosWorkaround, passDoublesIndirectly } from './webkit-workarounds.ts'
 import { collectable } from './collectable-engine.ts'
 import { trimEngine } from './trim-engine.ts'
 
@@ -50,7 +50,7 @@ export function engineStep(): Step {
     name: 'Python interpreter',
     inputs: [
       ...files.map((file) => sha256File(path.join(PYODIDE, file))),
-      ...['trim-engine.ts', 'collectable-engine.ts', 'ios-workaround.ts'].map((file) =>
+      ...['trim-engine.ts', 'collectable-engine.ts', 'webkit-workarounds.ts'].map((file) =>
         sha256File(path.join(TOOLS, file)),
       ),
       hashFolder(out('libs')),
@@ -68,7 +68,7 @@ export function engineStep(): Step {
       const callers = listFiles(users).map((name) => fs.readFileSync(path.join(users, name), 'utf8'))
       const engine = trimEngine({ glue: text.decode(glue), wasm: wasm! }, libraries, [text.decode(loader), ...callers])
       writeAtomic(out('pyodide.asm.wasm'), engine.wasm)
-      writeAtomic(out('pyodide.asm.mjs'), limitIosWorkaround(collectable(engine.glue)))
+      writeAtomic(out('pyodide.asm.mjs'), passDoublesIndirectly(limitIosWorkaround(collectable(engine.glue))))
       writeAtomic(out('pyodide.mjs'), limitIosWorkaround(text.decode(loader)))
     },
   }
