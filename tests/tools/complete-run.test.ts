@@ -122,6 +122,8 @@ describe('a run with a time limit', () => {
         'browser-school-journey',
         'released',
         'browser-released',
+        'basics',
+        'browser-basics',
       ]),
     )
   })

@@ -67,6 +67,7 @@ async function runTests(job: Job, worker: number, run: Run): Promise<Outcome> {
   const code = await run([...command, ...job.files, ...filter], {
     // With this, both runners refuse `.only`, which would leave the other tests out.
     CI: 'true',
+    ...(isNode ? { NO_COLOR: '1' } : {}),
     PLAYWRIGHT_REPORT: file,
     TEST_PORT: String(FIRST_PORT + worker),
     // The set-up has just bundled it, and it starts much faster than the sources.

@@ -19,13 +19,11 @@ export interface Suite {
 }
 
 /**
- * These always run in `npm test`, whatever the rows below say: tests that a learner can open a lesson, run, edit,
- * check, keep their work and use the keyboard, and samples of all others.
+ * These always run in `npm test`, whatever the rows below say: tests that a learner can open a lesson, run, edit and
+ * check, and samples of all others.
  */
 export const QUICK = [
-  ...['page-first', 'page-run', 'page-edit', 'page-check', 'page-keep', 'page-keys'].map(
-    (name) => `tests/browser/${name}.spec.ts`,
-  ),
+  ...['page-first', 'page-run', 'page-edit', 'page-check'].map((name) => `tests/browser/${name}.spec.ts`),
   'tests/browser/walk-sample.spec.ts',
   'tests/parity/sample.test.ts',
   'tests/parity/runner.test.ts',
@@ -91,6 +89,18 @@ export const SUITES: Suite[] = [
     files: ['tests/bench/short.test.ts'],
     batches: FOUR_BATCHES,
     isSerial: true,
+  },
+  {
+    name: 'basics',
+    files: ['shell/real-shells', 'lab/export', 'kernel/determinism', 'cli/grade/platforms/sample'].map(
+      (name) => `tests/${name}.test.ts`,
+    ),
+    isCore: true,
+  },
+  {
+    name: 'browser-basics',
+    files: ['tests/browser/page-keep.spec.ts', 'tests/browser/page-keys.spec.ts'],
+    isCore: true,
   },
   { name: 'released', files: ['tests/surface/released-school.test.ts'], isCore: true },
   { name: 'browser-released', files: ['tests/browser/released.spec.ts'], isCore: true },
