@@ -9,7 +9,7 @@ test.use({ viewport: LAPTOP })
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true })
 const searchField = (page: Page) => page.getByRole('searchbox', { name: 'Search the manual' })
 
-test('a reader opens the manual, searches it, and comes back to the results', async ({ page }) => {
+test('[K23] a reader opens the manual, searches it, and comes back to the results', async ({ page }) => {
   await page.goto('./')
   await page.getByRole('banner').getByRole('link', { name: 'Manual' }).click()
   await page.getByRole('navigation', { name: 'Manual' }).getByRole('link', { name: 'Take the course' }).click()
@@ -58,7 +58,7 @@ test('the manual fits a phone, in the dark theme', async ({ page }) => {
   expect(await violations(page)).toEqual([])
 })
 
-test('a log line and a problem link to the manual, which opens beside the lab', async ({ page }) => {
+test('[K23] a log line and a problem link to the manual, which opens beside the lab', async ({ page }) => {
   test.slow()
   await openLesson(page)
   await page.getByRole('button', { name: 'Open a copy in the playground' }).click()
@@ -78,7 +78,7 @@ test('a log line and a problem link to the manual, which opens beside the lab', 
   await expect(heading(manual, 'Load tests')).toBeInViewport()
 })
 
-test('the first page links to the licence notices of everything in the site', async ({ page }) => {
+test('[K24] the first page links to the licence notices of everything in the site', async ({ page }) => {
   await page.goto('./')
   const address = await page.getByRole('contentinfo').getByRole('link', { name: 'Licences' }).getAttribute('href')
   const notices = await (await page.request.get(address!)).text()
@@ -98,7 +98,7 @@ test('the first page links to the licence notices of everything in the site', as
 test.describe('offline', () => {
   test.use({ serviceWorkers: 'allow' })
 
-  test('the manual can be searched, although it was never opened before', async ({ page }) => {
+  test('[K23] the manual can be searched, although it was never opened before', async ({ page }) => {
     test.slow()
     const server = await serve({ root: DIST, port: 0 })
     await page.goto(server.url)

@@ -41,7 +41,7 @@ it('a library that only names its licence gets the standard text', async () => {
   expect(notice!.texts.join()).toMatch(/Author One.*Permission is hereby granted/)
 })
 
-it('a library, a wheel or a file of the sandbox without a notice stops the build', async () => {
+it('[K24] a library, a wheel or a file of the sandbox without a notice stops the build', async () => {
   await expect(bundleWith({ license: 'Other' })).rejects.toThrow(/greet would be shipped without.*Other\.txt/)
   const wheel = zipSync({ 'greet-1.dist-info/METADATA': strToU8('Name: greet\nVersion: 1\n') })
   expect(() => wheelNotice(wheel)).toThrow('greet 1 (Python) would be shipped without a licence notice')
