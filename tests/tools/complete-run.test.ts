@@ -32,7 +32,7 @@ function project() {
     '.gitignore': '*.log\n/out/\n',
     'tests/a/it.test.ts': "import '../../src/a.ts'\n",
     'tests/b/it.test.ts': "start(join(SOURCES, 'program.ts'))\nread('tests/c/expected.txt')\n",
-    'tests/c/it.test.ts': '',
+    'tests/c/it.test.ts': "/** Unlike tests/a. */\n// It does not start 'program.ts'.\n",
     'tests/c/expected.txt': '',
     'src/a.ts': "import type { T } from './types.ts'\nawait import('./deep.ts')\n",
     ...Object.fromEntries(['src/deep.ts', 'src/types.ts', 'src/program.ts', 'python/x.py'].map((name) => [name, ''])),

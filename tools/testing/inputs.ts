@@ -9,6 +9,8 @@ import { matches, runnerOf } from './places.ts'
 
 /** The end of a path in a string: a program or a worker that the script may start. */
 const NAMED = /(?<!\bfrom |\bimport\(?\s*)['"`}]([\w./-]+\.(?:tsx?|mjs))['"`]/g
+/** A comment that names a test or a script does not make it an input. */
+const COMMENT = /^[ \t]*(?:\/\/.*|\/\*\*[^]*?\*\/)/gm
 /** The page is bundled with plugins and virtual modules, so whatever builds it depends on the whole product. */
 const BUILD = 'tools/build.ts'
 const OUTSIDE_PRODUCT = /^(tests|bench|tools\/testing|tools\/release|\.ci|\.github)\//
@@ -85,7 +87,7 @@ export class Inputs {
     const isFollowed = (isScript(file) || file.endsWith('.html')) && this.#states.has(file) && file !== BUILD
     if (!isFollowed) return []
     if (!this.#uses.has(file)) {
-      const source = fs.readFileSync(path.join(this.#root, file), 'utf8')
+      const source = fs.readFileSync(path.join(this.#root, file), 'utf8').replace(COMMENT, '')
       const named = [...source.matchAll(NAMED)].flatMap(([, name]) => this.#resolve(file, name!))
       // A test's own page loads scripts that nothing else names.
       const pages = this.#testPages.filter((page) => path.posix.dirname(page) === path.posix.dirname(file))
