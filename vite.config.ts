@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { ROOT } from './src/cli/system/paths.ts'
 import { REDOC } from './tools/redoc.ts'
-import { sharingAProcess } from './tools/testing/isolation.ts'
+import { byIsolation } from './tools/testing/isolation.ts'
 import { runnerOf, testFiles } from './tools/testing/places.ts'
 import { anyCourse } from './tools/vite/any-course.ts'
 import { launcher } from './tools/vite/launcher.ts'
@@ -49,11 +49,10 @@ const RARELY_LOADED =
 
 function testProjects(): TestProjectConfiguration[] {
   const files = testFiles().filter((file) => runnerOf(file) === 'node')
-  const shared = sharingAProcess(files)
-  return [
-    { extends: true, test: { name: 'isolated', include: files.filter((file) => !shared.includes(file)) } },
-    { extends: true, test: { name: 'shared', include: shared, isolate: false } },
-  ]
+  return Object.entries(byIsolation(files)).map(([name, include]) => ({
+    extends: true,
+    test: { name, include, isolate: name === 'isolated' },
+  }))
 }
 
 const libraries = new BundledLibraries()

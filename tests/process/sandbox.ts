@@ -17,16 +17,19 @@ import { runRequest } from '../runtime/labs.ts'
 const folder = fileURLToPath(new URL('../../public/sandbox', import.meta.url))
 export const image = await readImage(folder)
 export const platform = installPlatform()
-export const pool = new MachinePool(image, { base: `${folder}/` })
+const newPool = (): MachinePool => new MachinePool(image, { base: `${folder}/` })
+/** Test files share this pool. Whatever alters its interpreters needs another. */
+export const pool = newPool()
 export const LIMITS = { memory: 512 * 1024 * 1024, ticks: 600_000 }
 export const factory = createProcessFactory(pool, platform, { limits: LIMITS })
 
+const stacklessPool = newPool()
 /** Creates processes as on an engine without JSPI. */
 const stackless: ProcessFactory = {
   async create(spec) {
-    const machine = await pool.take()
+    const machine = await stacklessPool.take()
     Object.assign(machine.instance.module, { jspiSupported: false })
-    return new PyodideProcess(machine, pool, platform, spec, { limits: LIMITS })
+    return new PyodideProcess(machine, stacklessPool, platform, spec, { limits: LIMITS })
   },
 }
 

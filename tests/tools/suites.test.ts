@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { ROOT } from '../../src/cli/system/paths.ts'
 import { readArguments } from '../../tools/testing/arguments.ts'
 import { failuresIn } from '../../tools/testing/failures.ts'
-import { sharingAProcess } from '../../tools/testing/isolation.ts'
+import { byIsolation } from '../../tools/testing/isolation.ts'
 import { allJobs, named } from '../../tools/testing/jobs.ts'
 import { filesOf, matches, runnerOf, suiteOf, testFiles } from '../../tools/testing/places.ts'
 import { durationText, slowest, slowestText } from '../../tools/testing/slowest.ts'
@@ -88,9 +88,20 @@ it('test files share a process unless they, or something that they import, leave
     'tests/helper.ts': ['vi', 'useFakeTimers()'].join('.'),
     'tests/clocks.test.ts': importing('./cycle.ts', 'type ') + importing('../src/engine.ts'),
     'src/engine.ts': "await import('./process/virtual-clocks.ts')",
+    'tests/lab.test.ts': importing('./sandbox.ts'),
+    'tests/mocked-lab.test.ts': importing('./sandbox.ts') + importing('./helper.ts'),
+    'tests/sandbox.ts': `${importing('../src/process/virtual-clocks.ts')}installPlatform${'()'}`,
+    'tests/layout.test.ts': importing('../src/page/ui/layout.ts'),
+    'src/page/ui/layout.ts': "const SIDES = new Set(['left'])\nfunction place() {\n  let x = 0\n}\n",
+    'tests/toast.test.ts': importing('../src/page/ui/toast.ts'),
+    'src/page/ui/toast.ts': 'const timers = new Map<number, number>()\n',
   }
   const tests = Object.keys(files).filter((file) => file.endsWith('.test.ts'))
-  expect(sharingAProcess(tests, (file) => files[file] ?? '')).toEqual(['tests/plain.test.ts'])
+  expect(byIsolation(tests, (file) => files[file] ?? '')).toEqual({
+    shared: ['tests/plain.test.ts', 'tests/layout.test.ts'],
+    sandbox: ['tests/lab.test.ts'],
+    isolated: ['tests/mocks.test.ts', 'tests/clocks.test.ts', 'tests/mocked-lab.test.ts', 'tests/toast.test.ts'],
+  })
 })
 
 it('the tests that failed are told from the reports of both runners, with what they said', () => {

@@ -1,16 +1,21 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { importsIn } from '../../src/cli/system/imports.ts'
+import { importsIn, reachable } from '../../src/cli/system/imports.ts'
 import { ROOT } from '../../src/cli/system/paths.ts'
 
-/**
- * Source files whose state outlives a test: the virtual platform replaces the clocks of its whole process, the page has
- * a few global stores, and the command remembers what it has said and listens for signals.
- */
-const STATEFUL = /^src\/(process\/virtual-clocks\.ts|page\/(app|ui)\/|cli\/(print|interrupt)\.ts)/
-/** Code in a test or its helpers that changes its process. */
+/** The virtual platform replaces the clocks of its whole process, once and for good. */
+const PLATFORM = 'src/process/virtual-clocks.ts'
+/** A module of the page has state if it declares a variable, a store or an empty collection at its top level. */
+const HAS_STATE = /^(?:export )?(?:let |const \w+ = (?:create(?!Context)|new (?:Map|Set)\b.*\(\)$))/m
+/** Code in a test or its helpers that changes its process. Vitest undoes `setConfig` after each file. */
 const CHANGES_PROCESS =
-  /\bvi\.(?!fn\b)|\bglobalThis\b|\bprocess\.(env\S* \S*= |chdir)|delete process\.|configureGlobal|@vitest-environment/
+  /\bvi\.(?!(?:fn|setConfig|waitFor)\b)|\bglobalThis\b|\bprocess\.(env\S* \S*= |chdir)|delete process\.|configureGlobal|setFlagsFromString|@vitest-environment/
+
+/**
+ * `shared` files leave no state behind, so they run in one process. `sandbox` files install the virtual platform, and
+ * run in another, where they also share the compiled interpreter. An `isolated` file gets a process of its own.
+ */
+export type Isolation = 'shared' | 'sandbox' | 'isolated'
 
 type Read = (file: string) => string
 
@@ -19,19 +24,24 @@ const readFile: Read = (file) => {
   return fs.existsSync(absolute) ? fs.readFileSync(absolute, 'utf8') : ''
 }
 
-/**
- * Returns the test files that can share a process, because nothing that they import leaves state behind. Starting a
- * process and importing the sources takes longer than most files' tests.
- */
-export function sharingAProcess(tests: readonly string[], read: Read = readFile): string[] {
+/** Groups test files by what they import. Starting a process and importing the sources takes longer than most tests. */
+export function byIsolation(tests: readonly string[], read: Read = readFile): Partial<Record<Isolation, string[]>> {
   const importers = new Map<string, string[]>(tests.map((file) => [file, []]))
-  const isolated = new Set<string>()
+  const stateful: string[] = []
+  const installing: string[] = []
   for (const file of importers.keys()) {
     const text = read(file)
-    if (STATEFUL.test(file) || (file.startsWith('tests/') && CHANGES_PROCESS.test(text))) isolated.add(file)
-    else
-      for (const imported of importsIn(file, text)) importers.set(imported, [...(importers.get(imported) ?? []), file])
+    const isTest = file.startsWith('tests/')
+    if (isTest ? CHANGES_PROCESS.test(text) : /^src\/page\/(app|ui)\//.test(file) && HAS_STATE.test(text))
+      stateful.push(file)
+    if (isTest && /\binstallPlatform\(/.test(text)) installing.push(file)
+    for (const imported of importsIn(file, text)) importers.set(imported, [...(importers.get(imported) ?? []), file])
   }
-  for (const file of isolated) for (const importer of importers.get(file)!) isolated.add(importer)
-  return tests.filter((file) => !isolated.has(file))
+  const using = (files: string[]): Set<string> => reachable(files, (file) => importers.get(file) ?? [])
+  const [hasState, installs, mayInstall] = [using(stateful), using(installing), using([PLATFORM])]
+  return Object.groupBy(tests, (file): Isolation => {
+    if (hasState.has(file)) return 'isolated'
+    if (installs.has(file)) return 'sandbox'
+    return mayInstall.has(file) ? 'isolated' : 'shared'
+  })
 }
