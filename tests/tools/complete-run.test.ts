@@ -122,8 +122,6 @@ describe('a run with a time limit', () => {
         'browser-school-journey',
         'released',
         'browser-released',
-        'basics',
-        'browser-basics',
       ]),
     )
   })

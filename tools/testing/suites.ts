@@ -23,7 +23,7 @@ export interface Suite {
  * check, and samples of all others.
  */
 export const QUICK = [
-  ...['page-first', 'page-run', 'page-edit', 'page-check'].map((name) => `tests/browser/${name}.spec.ts`),
+  ...['page-first', 'page-run', 'page-edit'].map((name) => `tests/browser/${name}.spec.ts`),
   'tests/browser/walk-sample.spec.ts',
   'tests/parity/sample.test.ts',
   'tests/parity/runner.test.ts',
@@ -95,13 +95,9 @@ export const SUITES: Suite[] = [
     files: ['shell/real-shells', 'lab/export', 'kernel/determinism', 'cli/grade/platforms/sample'].map(
       (name) => `tests/${name}.test.ts`,
     ),
-    isCore: true,
   },
-  {
-    name: 'browser-basics',
-    files: ['tests/browser/page-keep.spec.ts', 'tests/browser/page-keys.spec.ts'],
-    isCore: true,
-  },
+  { name: 'browser-basics', files: ['tests/browser/page-keep.spec.ts', 'tests/browser/page-keys.spec.ts'] },
+  { name: 'browser-check', files: ['tests/browser/page-check.spec.ts'] },
   { name: 'released', files: ['tests/surface/released-school.test.ts'], isCore: true },
   { name: 'browser-released', files: ['tests/browser/released.spec.ts'], isCore: true },
   { name: 'grpc', files: ['tests/process/grpc.test.ts'] },
