@@ -52,17 +52,17 @@ export async function bootHost(options: BootOptions): Promise<Channel> {
     throw failures.unreachable(origin, messageOf(error), coep === 'require-corp' ? environment : undefined)
   })
   options.onStep('boot')
-  return hostIn(await boot(options, coep, origin), options, origin)
+  return hostIn(await boot(options, coep, origin), options)
 }
 
-async function hostIn(container: Container, options: BootOptions, origin: string): Promise<Channel> {
+async function hostIn(container: Container, options: BootOptions): Promise<Channel> {
   const { promise: failed, reject: fail } = Promise.withResolvers<never>()
   const subscriptions = [
     container.on('server-ready', options.onPort),
     container.on('port', (port, type) => {
       if (type === 'close') options.onPort(port, null)
     }),
-    container.on('error', ({ message }) => fail(failureOf(new Error(message), origin))),
+    container.on('error', ({ message }) => fail(failureOf(new Error(message)))),
   ]
   let isClosed = false
   const close = (): void => {
@@ -103,7 +103,7 @@ async function hostIn(container: Container, options: BootOptions, origin: string
     return { post: host.post, close }
   } catch (error) {
     close()
-    throw failureOf(error, origin)
+    throw failureOf(error)
   }
 }
 

@@ -99,12 +99,14 @@ export const failures = {
 const MEMORY = /out of memory|allocation failed|could not allocate|array buffer allocation|not enough memory|heap/i
 const SECOND = /only a single webcontainer instance/i
 
-/** Converts an error of the package or the browser to one of ours. */
-export function failureOf(error: unknown, origin: string): RuntimeUnavailable {
+/** Converts an error of the package or the browser to one of ours. `bootingFrom`: the service, until it has booted. */
+export function failureOf(error: unknown, bootingFrom?: string): RuntimeUnavailable {
   if (error instanceof RuntimeUnavailable) return error
   const message = messageOf(error)
   if (SECOND.test(message)) return failures.secondBoot()
   if (MEMORY.test(message)) return failures.outOfMemory()
   if (/SharedArrayBuffer|crossOriginIsolated|could not be cloned/i.test(message)) return failures.notIsolated()
-  return failures.unreachable(origin, message)
+  return bootingFrom === undefined
+    ? failures.notStarted('The WebContainer reported an error', message)
+    : failures.unreachable(bootingFrom, message)
 }

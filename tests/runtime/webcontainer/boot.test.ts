@@ -47,6 +47,12 @@ it('[W9] a browser without JSPI is told so before the service is contacted', asy
   expect(reach).not.toHaveBeenCalled()
 })
 
+it('[W9] an error of a container that has booted is not blamed on the network', async () => {
+  const container = { on: () => () => {}, teardown() {}, mount: () => Promise.reject(new TypeError('bad tree')) }
+  const api = { ...createDouble().api, WebContainer: { boot: async () => container as unknown as Container } }
+  expect((await earlyFailure(api, {})).message).toBe('The WebContainer reported an error:\nbad tree')
+})
+
 const never = <T>(): Promise<T> => new Promise(() => {})
 
 /** A container with no real processes, for fake timers. One of its calls hangs, and its host ignores all input. */

@@ -38,7 +38,7 @@ const instance = {
     await put(JSON.parse(new TextDecoder().decode(payload)), '.')
   },
   async run({ command, args, env }, stdout, stderr, output) {
-    const id = await call('spawn', [command, args, env])
+    const id = await call('spawn', [command, args, env ?? {}])
     const terminal = new WebSocket('/' + id)
     terminal.onmessage = ({ data }) => output(new TextEncoder().encode(data))
     await new Promise((resolve) => (terminal.onopen = resolve))
