@@ -3,6 +3,7 @@ import puppeteer from 'puppeteer-core'
 import { findFirefox } from '../../src/cli/browser/firefox.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { hashesInFreshThread, SEEDS } from '../runtime/hashes.ts'
+import { EMPTY_PAGE } from './page.ts'
 import { inWebKit } from './webkit.ts'
 
 /** The same seed, files and commands give the same log, byte for byte, in Node and in each browser (L1). */
@@ -26,7 +27,7 @@ test.beforeAll(async () => {
 })
 
 test('[L1] Chromium: 50 seeds of a faulty pair hash as on Node', async ({ page }) => {
-  await page.goto('/')
+  await page.goto(EMPTY_PAGE)
   await page.addScriptTag({ content: await bundleWorker(ENTRY) })
   expect(await page.evaluate(runInPage, SEEDS)).toEqual(expected)
 })
@@ -41,7 +42,7 @@ test('[L1] Firefox: 50 seeds of a faulty pair hash as on Node', async ({ baseURL
   })
   try {
     const page = await browser.newPage()
-    await page.goto(baseURL!)
+    await page.goto(baseURL + EMPTY_PAGE)
     await page.addScriptTag({ content: await bundleWorker(ENTRY) })
     expect(await page.evaluate(runInPage, SEEDS)).toEqual(expected)
   } finally {
@@ -50,7 +51,7 @@ test('[L1] Firefox: 50 seeds of a faulty pair hash as on Node', async ({ baseURL
 })
 
 test('[L1] WebKit: 50 seeds of a faulty pair hash as on Node', ({ baseURL }) =>
-  inWebKit(baseURL!, async ({ send, evaluate }) => {
+  inWebKit(baseURL + EMPTY_PAGE, async ({ send, evaluate }) => {
     await send('execute/sync', { script: await bundleWorker(ENTRY), args: [] })
     expect(await evaluate(runInPage, SEEDS)).toEqual(expected)
   }))

@@ -5,6 +5,7 @@ import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import type { RunRequest } from '../../src/contract/run.ts'
 import { modelLab } from '../process/inference/lab.ts'
 import { hashesOfRunsInFreshThread } from '../runtime/hashes.ts'
+import { EMPTY_PAGE } from './page.ts'
 import { inWebKit } from './webkit.ts'
 
 /** Models return the same bits in Node and in each browser. The log, whose hash is compared, contains all of them. */
@@ -32,7 +33,7 @@ test('[I20] Chromium returns the same bits as Node', async ({ page }) => {
   page.on('request', (request) => {
     if (request.url().includes('optional')) fetched.push(request.url())
   })
-  await page.goto('/')
+  await page.goto(EMPTY_PAGE)
   await page.addScriptTag({ content: await bundleWorker(ENTRY) })
   expect(fetched).toEqual([])
   expect(await page.evaluate(runInPage, REQUESTS)).toEqual(expected)
@@ -49,7 +50,7 @@ test('[I20] Firefox returns the same bits as Node', async ({ baseURL }) => {
   })
   try {
     const page = await browser.newPage()
-    await page.goto(baseURL!)
+    await page.goto(baseURL + EMPTY_PAGE)
     await page.addScriptTag({ content: await bundleWorker(ENTRY) })
     expect(await page.evaluate(runInPage, REQUESTS)).toEqual(expected)
   } finally {
@@ -58,7 +59,7 @@ test('[I20] Firefox returns the same bits as Node', async ({ baseURL }) => {
 })
 
 test('[I20] WebKit returns the same bits as Node', ({ baseURL }) =>
-  inWebKit(baseURL!, async ({ send, evaluate }) => {
+  inWebKit(baseURL + EMPTY_PAGE, async ({ send, evaluate }) => {
     await send('execute/sync', { script: await bundleWorker(ENTRY), args: [] })
     expect(await evaluate(runInPage, REQUESTS)).toEqual(expected)
   }))

@@ -5,6 +5,7 @@ import { readSnapshot } from '../../src/process/memory-image.ts'
 import { IMAGE } from '../../src/cli/system/paths.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { hashesInFreshThread } from '../runtime/hashes.ts'
+import { EMPTY_PAGE } from './page.ts'
 
 /**
  * If the shipped snapshot does not fit a browser's engine, the browser makes and stores its own. Runs give the same log
@@ -54,7 +55,7 @@ test('[L1] a snapshot that does not fit is noticed; the browser makes its own, k
     await route.fulfill({ body: Buffer.from(other), contentType: 'application/octet-stream' })
   })
   const code = await bundleWorker('tests/runtime/browser-entry.ts')
-  await page.goto('/')
+  await page.goto(EMPTY_PAGE)
   await page.addScriptTag({ content: code })
   expect(await page.evaluate(runInPage, SEEDS)).toEqual(expected)
   expect(fetched).toBe(1)

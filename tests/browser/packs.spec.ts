@@ -3,7 +3,7 @@ import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { numpyLab } from '../process/packs/lab.ts'
 import { hashesOfRunsInFreshThread } from '../runtime/hashes.ts'
 import { withPicker } from './folder-picker.ts'
-import { editorReady, openLesson, servicesReady } from './page.ts'
+import { EMPTY_PAGE, editorReady, openLesson, servicesReady } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.describe.configure({ timeout: 300_000 })
@@ -26,7 +26,7 @@ function packsFetchedBy(page: Page): string[] {
 test('[P13] NumPy returns the same bits in Chromium as in Node', async ({ page }) => {
   const requests = [numpyLab(1), numpyLab(2)]
   const expected = await hashesOfRunsInFreshThread(requests)
-  await page.goto('/')
+  await page.goto(EMPTY_PAGE)
   await page.addScriptTag({ content: await bundleWorker('tests/runtime/browser-entry.ts') })
   expect(await page.evaluate(runInPage, requests)).toEqual(expected)
 })

@@ -5,6 +5,8 @@ import type { Page } from '@playwright/test'
 
 /** The address of a lesson with two services. */
 export const LESSON = './#/lesson/04-resilience/01-timeouts'
+/** For tests of the sandbox alone. The first page plays a run, which takes most of a core without a graphics card. */
+export const EMPTY_PAGE = '404.html'
 export const PHONE = { width: 390, height: 844 }
 export const LAPTOP = { width: 1280, height: 720 }
 export const DESKTOP = { width: 1440, height: 900 }

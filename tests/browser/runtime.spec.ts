@@ -3,6 +3,7 @@ import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { conformance } from '../runtime/conformance.ts'
 import { hostile, reaching } from '../runtime/hostile.ts'
 import { returning } from '../runtime/returning.ts'
+import { EMPTY_PAGE } from './page.ts'
 
 /** Runs the sandbox port's conformance suite in the page: an opaque frame, a classic worker, the real engine. */
 interface SandboxTests {
@@ -15,7 +16,7 @@ test.describe.configure({ mode: 'serial' })
 
 test.beforeAll(async ({ browser }) => {
   page = await browser.newPage()
-  await page.goto('/')
+  await page.goto(EMPTY_PAGE)
   await page.addScriptTag({ content: await bundleWorker('tests/runtime/browser-entry.ts') })
 })
 

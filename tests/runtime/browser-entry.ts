@@ -23,7 +23,8 @@ function play(request: RunRequest): Promise<{ hash: string; events: number }> {
           events += batch.length
         },
         clock: () => {},
-        ended: (summary: RunSummary) => resolve({ hash: summary.hash, events }),
+        ended: ({ hash, reason, detail }: RunSummary) =>
+          hash === '' ? reject(new Error(`${reason} after ${events} events: ${detail}`)) : resolve({ hash, events }),
       })
       .then((run) => run.pace({ mode: 'finish' }), reject)
   })
