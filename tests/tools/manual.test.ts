@@ -34,6 +34,12 @@ describe('the manual of a site', () => {
     expect(html).not.toContain('>undefined</a>')
   })
 
+  it('keeps an option on one line', () => {
+    expect(pages.find(({ route }) => route === manualRoute('docs/CLI.md'))!.sections[0]!.html).toContain(
+      '<code>npx faultline COMMAND <span data-option>--help</span></code>',
+    )
+  })
+
   it('has no dead link', () => {
     const html = pages.flatMap(({ sections }) => sections.map((section) => section.html)).join('')
     const links = html.match(/(?<=href=")(?!https?:|mailto:)[^"]*/g)!

@@ -5,6 +5,9 @@ import { anchorOf, manualRoute } from '../../src/lib/manual.ts'
 import { INDEX, manualFiles, relinked, type Link } from './pages.ts'
 
 const md = createMarkdownIt().use(useScrollingTables)
+// A browser would break the line after either of an option's hyphens.
+md.renderer.rules['code_inline'] = (tokens, i) =>
+  `<code>${md.utils.escapeHtml(tokens[i]!.content).replace(/(?<=^|\s)--?[a-z][\w-]*/gi, '<span data-option>$&</span>')}</code>`
 type Tokens = ReturnType<typeof md.parse>
 
 /** Renders the docs for a site. `imageAddress` is given an image's path in the project. */
