@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright'
+import { axeOn } from './axe.ts'
 import { cutOff } from './cut-off.ts'
 import type { Page } from './test.ts'
 
@@ -72,7 +72,7 @@ export async function spacingProblems(page: Page): Promise<string[]> {
 
 /** 2.5.3: returns the controls whose name lacks their visible label. axe calls this rule experimental. */
 export async function labelProblems(page: Page): Promise<string[]> {
-  const axe = new AxeBuilder({ page }).setLegacyMode().withRules(['label-content-name-mismatch'])
+  const axe = (await axeOn(page)).withRules(['label-content-name-mismatch'])
   return (await axe.analyze()).violations.flatMap(({ nodes }) => nodes.map(({ html }) => html.slice(0, 200)))
 }
 

@@ -6,6 +6,15 @@ const ALL = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-pract
 const COLOURS = ['color-contrast', 'link-in-text-block']
 
 /**
+ * Prepares axe for a page that shows no frames. By default, each analysis would load axe twice, and open another page
+ * to merge the frames' results.
+ */
+export async function axeOn(page: Page): Promise<AxeBuilder> {
+  const axeSource = (await page.evaluate(() => 'axe' in window)) ? '// already loaded' : undefined
+  return new AxeBuilder({ page, axeSource }).setLegacyMode().options({ resultTypes: ['violations'] })
+}
+
+/**
  * Returns axe's findings for the page as it is. `onlyColours`: the same page has already been checked in the other
  * theme.
  */
@@ -14,8 +23,7 @@ export async function violations(page: Page, { onlyColours = false } = {}): Prom
   await page.evaluate(() =>
     Promise.all(document.getAnimations().map((animation) => animation.finished.catch(() => {}))),
   )
-  // The page has no frames of its own, so the rules only need to run in the page itself, which takes half the time.
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
+  const axe = await axeOn(page)
   const { violations: found } = await (onlyColours ? axe.withRules(COLOURS) : axe.withTags(ALL)).analyze()
   return found.map(
     ({ id, help, nodes }) =>

@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright'
+import { axeOn } from './axe.ts'
 import { expect, test, type Locator } from './test.ts'
 import { code, codeArea, openLesson, replaceFile } from './page.ts'
 
@@ -24,10 +24,7 @@ for (const [colorScheme, surface] of [
     const menu = page.locator('.monaco-menu')
     await expect(menu.getByText('Copy')).toBeVisible()
     expect(await ground(menu)).toBe(surface)
-    const { violations } = await new AxeBuilder({ page })
-      .include('.shadow-root-host')
-      .withRules('color-contrast')
-      .analyze()
+    const { violations } = await (await axeOn(page)).include('.shadow-root-host').withRules('color-contrast').analyze()
     expect(violations).toEqual([])
     await page.keyboard.press('Escape')
     await expect(menu).toHaveCount(0)
@@ -42,7 +39,7 @@ for (const [colorScheme, surface] of [
     const list = page.locator('.suggest-widget.visible')
     await expect(list.getByRole('option').first()).toBeVisible()
     expect(await ground(list)).toBe(surface)
-    const inList = await new AxeBuilder({ page }).include('.suggest-widget').withRules('color-contrast').analyze()
+    const inList = await (await axeOn(page)).include('.suggest-widget').withRules('color-contrast').analyze()
     expect(inList.violations).toEqual([])
   })
 }

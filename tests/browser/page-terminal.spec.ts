@@ -1,5 +1,5 @@
+import { axeOn } from './axe.ts'
 import { expect, test, type Page } from './test.ts'
-import { AxeBuilder } from '@axe-core/playwright'
 import { openPanel, LESSON, openLesson, PHONE, servicesReady, SLOW } from './page.ts'
 
 test.describe.configure({ timeout: 150_000 })
@@ -48,7 +48,9 @@ test('a shell for the lab: from up to a console that changes what the next answe
     await type(page, 'ps')
     await expect(log(page)).toContainText(/payments\s+crashed \(137\)/, { timeout: 1000 })
   }).toPass(SLOW)
-  const { violations } = await new AxeBuilder({ page })
+  const { violations } = await (
+    await axeOn(page)
+  )
     .withTags(['wcag2a', 'wcag2aa', 'wcag22aa', 'best-practice'])
     .analyze()
   expect(violations.map(({ id, help }) => `${id}: ${help}`)).toEqual([])

@@ -1,6 +1,6 @@
-import AxeBuilder from '@axe-core/playwright'
 import path from 'node:path'
 import { loadLesson } from '../../src/course/lesson/load.ts'
+import { axeOn } from './axe.ts'
 import { LESSON, openLesson, PHONE, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
@@ -124,7 +124,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
     await openLesson(page, LESSON)
     await text(page).getByText('timeout=0.8', { exact: true }).click()
-    const { violations } = await new AxeBuilder({ page }).include('article').analyze()
+    const { violations } = await (await axeOn(page)).include('article').analyze()
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([])
   })
 }

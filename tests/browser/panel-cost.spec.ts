@@ -1,7 +1,7 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test, type Page } from '@playwright/test'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { axeOn } from './axe.ts'
 import { DESKTOP, PHONE } from './page.ts'
 
 /**
@@ -35,7 +35,7 @@ for (const theme of ['light', 'dark']) {
       await open(page, `theme=${theme}`)
       await page.getByText(/^Prices of/).click()
       await expect(page.getByRole('link', { name: '$0.20 per million requests' })).toBeVisible()
-      const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+      const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
       expect(
         violations.map(
           (v) =>

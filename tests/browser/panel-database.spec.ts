@@ -1,7 +1,7 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test, type Page } from '@playwright/test'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { axeOn } from './axe.ts'
 import { DESKTOP, PHONE } from './page.ts'
 
 /** The panel Database over a made-up log: a service holds a row, and another one waits for it. */
@@ -36,7 +36,7 @@ for (const theme of ['light', 'dark']) {
       await open(page, `theme=${theme}`)
       const wrong = async (where: string) => {
         await page.screenshot({ path: test.info().outputPath(`${where}.png`) })
-        const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+        const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
         expect(
           violations.map(
             (v) =>

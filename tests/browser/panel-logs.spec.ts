@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test'
-import AxeBuilder from '@axe-core/playwright'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { axeOn } from './axe.ts'
 
 /** The panel Logs with a generated log, to which the tests add entries of their own. */
 let harness: Awaited<ReturnType<typeof serveHarness>>
@@ -76,7 +76,7 @@ test('[U21] by keyboard: an entry, its fields, and the line as it was written', 
   await page.keyboard.press('ArrowUp')
   await page.keyboard.press('ArrowUp')
   await expect(details(page)).toContainText(LINES[1]!)
-  const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+  const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
   await details(page).getByRole('button', { name: 'Copy' }).press('Enter')
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(LINES[1])

@@ -1,7 +1,7 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test, type Page } from '@playwright/test'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { axeOn } from './axe.ts'
 
 /** The panel Metrics over a generated log, without the sandbox: requests fail from second 8 to 14, and are slow. */
 declare global {
@@ -123,7 +123,7 @@ for (const theme of ['light', 'dark']) {
       await page.setViewportSize({ width, height: 844 })
       await open(page, `theme=${theme}`)
       const wrong = async () =>
-        (await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()).violations.map(
+        (await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()).violations.map(
           (v) =>
             `${v.id}: ${v.nodes
               .map((n) => n.html)
@@ -151,7 +151,7 @@ for (const theme of ['light', 'dark']) {
       await page.setViewportSize({ width, height: 1100 })
       await page.goto(`${harness.base}?map=metrics&panel=metrics&pace=paused&pane=640px&theme=${theme}`)
       const wrong = async () =>
-        (await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()).violations.map(
+        (await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()).violations.map(
           (v) =>
             `${v.id}: ${v.nodes
               .map((n) => n.html)

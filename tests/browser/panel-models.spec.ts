@@ -1,9 +1,9 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test, type Page } from '@playwright/test'
 import type { EventOf, LabEvent } from '../../src/contract/events.ts'
 import type { TensorSample } from '../../src/contract/models.ts'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { axeOn } from './axe.ts'
 import { DESKTOP, PHONE } from './page.ts'
 
 /**
@@ -35,7 +35,7 @@ for (const theme of ['light', 'dark']) {
       await page.setViewportSize(size)
       await open(page, `theme=${theme}`)
       await expect(page.getByText('CC0-1.0')).toBeAttached()
-      const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+      const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
       expect(
         violations.map(
           (v) =>
@@ -62,7 +62,7 @@ test('[U37] the latest predictions come first, below the drift of each input', a
       .first(),
   ).toContainText('large')
   await expect(latest).toContainText(/02:59\.\d+$|03:00\.\d+$/)
-  const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+  const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
   await page.evaluate(() => window.stores.ui.getState().setCursor(50e9))
   await expect(latest).toContainText(/00:49\.\d+$|00:50\.000$/)

@@ -1,6 +1,6 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test, type Page } from '@playwright/test'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { axeOn } from './axe.ts'
 
 /** The Requests panel with a generated log, at the size that it has on a laptop. */
 let harness: Awaited<ReturnType<typeof serveHarness>>
@@ -42,7 +42,7 @@ test('[U29] the form folds once it is sent, and the response takes its room', as
   await expect(button(page, '10 × 201 Created')).toBeInViewport(WHOLE)
   await expect(page.getByTestId('response-body')).toBeInViewport(WHOLE)
   await button(page, 'History').click()
-  const { violations } = await new AxeBuilder({ page }).include('[role=tabpanel]').analyze()
+  const { violations } = await (await axeOn(page)).include('[role=tabpanel]').analyze()
   expect(violations.map(({ id }) => id)).toEqual([])
 })
 

@@ -1,7 +1,7 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { axeOn } from './axe.ts'
 
 /**
  * Shows the panels with a generated log, without the sandbox. Tests what they show, what keys do, and that screen
@@ -41,7 +41,7 @@ for (const theme of ['light', 'dark']) {
       for (const panel of PANELS) {
         await page.evaluate((id) => window.stores.ui.getState().showPanel(id), panel)
         await expect(page.locator('[role=tab][aria-selected=true]')).toContainText(panel, { ignoreCase: true })
-        const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+        const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
         expect(
           violations.map(
             (v) =>
@@ -65,7 +65,7 @@ for (const theme of ['light', 'dark']) {
       await page.setViewportSize(size)
       await open(page, `theme=${theme}&map=bus&panel=bus&pace=paused`)
       const wrong = async (where: string) => {
-        const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+        const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
         return violations.map(
           (v) =>
             `${where}: ${v.id}: ${v.nodes
@@ -97,7 +97,7 @@ for (const theme of ['light', 'dark']) {
       await page.setViewportSize(size)
       await open(page, `theme=${theme}&map=nats&panel=bus&pace=paused`)
       const wrong = async (where: string) => {
-        const { violations } = await new AxeBuilder({ page }).disableRules(['page-has-heading-one']).analyze()
+        const { violations } = await (await axeOn(page)).disableRules(['page-has-heading-one']).analyze()
         return violations.map(
           (v) =>
             `${where}: ${v.id}: ${v.nodes

@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import AxeBuilder from '@axe-core/playwright'
 import jsQR from 'jsqr'
 import { loadLessons } from '../../src/course/lesson/load.ts'
 import { AT, LOGO, PASSPHRASE, row, school, type School } from '../cli/certify/school.ts'
 import { faultline } from '../cli/faultline.ts'
+import { axeOn } from './axe.ts'
 import { expect, test, type Page } from './test.ts'
 
 const ROOT = path.join(import.meta.dirname, '../..')
@@ -145,7 +145,7 @@ test('[A7] [A8] the printed number verifies a badge, and LinkedIn gets its addre
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
-    expect((await new AxeBuilder({ page }).withTags(['wcag2a', 'wcag2aa']).analyze()).violations).toEqual([])
+    expect((await (await axeOn(page)).withTags(['wcag2a', 'wcag2aa']).analyze()).violations).toEqual([])
   }
 })
 
