@@ -2,8 +2,9 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { violations } from './axe.ts'
 import { cutOff } from './cut-off.ts'
+import { goToLesson, test } from './one-tab.ts'
 import { chooseLayout, DESKTOP, editorReady, PHONE } from './page.ts'
-import { expect, test, type Page } from './test.ts'
+import { expect, type Page } from './test.ts'
 
 const LESSONS = fs
   .globSync('lessons/*/*/lesson.md')
@@ -44,7 +45,8 @@ for (const lesson of LESSONS) {
       if (route.request().url().endsWith('manifest.json')) void route.continue()
     })
     await page.setViewportSize(DESKTOP)
-    await page.goto(`./#/lesson/${lesson}`)
+    await page.emulateMedia({ colorScheme: 'light' })
+    await goToLesson(page, lesson)
     await editorReady(page)
     await expect(page.getByRole('button', { name: /^(Service|Function|Deployment) / }).first()).toBeVisible()
     await unfold(page)

@@ -1,7 +1,8 @@
 import { messageOf } from '../../../src/lib/error-message.ts'
 import { WALKS } from '../../lessons/walks.ts'
+import { goToLesson, test } from '../one-tab.ts'
 import { LAPTOP, SLOW } from '../page.ts'
-import { expect, test, type Page } from '../test.ts'
+import { expect, type Page } from '../test.ts'
 import { HeldLab } from './held-lab.ts'
 import { Learner } from './learner.ts'
 import { planOf, type Move } from './plan.ts'
@@ -28,7 +29,7 @@ export function playLessons(prefix: string): void {
 async function play(page: Page, id: string, witness: Witness): Promise<void> {
   // Pyright and Ruff never arrive. They have their own tests, and would take longer than the lesson.
   await page.route(/\/editor\/[^/]+$/, () => {})
-  await page.goto(`./#/lesson/${id}`)
+  await goToLesson(page, id)
   await page.getByRole('group', { name: 'Lab' }).waitFor()
   const lab = await HeldLab.of(page)
   const lesson = await lab.lesson()
