@@ -50,13 +50,15 @@ function project() {
       ...more,
     })
   for (const job of jobs) record(job)
+  const plan = (...args: string[]): Job[] =>
+    planRun([...jobs], readArguments(args, {}), { inputs: new Inputs(root), records, day: 0 }).due
   return {
     root,
     jobs,
     record,
     edit: (file: string) => fs.appendFileSync(path.join(root, file), '// edited\n'),
-    due: (...args: string[]) =>
-      namesOf(planRun([...jobs], readArguments(args, {}), { inputs: new Inputs(root), records, day: 0 }).due),
+    plan,
+    due: (...args: string[]) => namesOf(plan(...args)),
     release: () => requireCompleteRun([...jobs], new Inputs(root), records),
   }
 }
@@ -133,6 +135,14 @@ describe('a run with a time limit', () => {
     expect(due('--minutes=5')).toEqual(['c', 'b', 'a'])
     record(jobs[0], { failed: 1, ended: 9 })
     expect(due('--minutes=5')).toEqual(['c', 'a', 'b'])
+  })
+
+  it('runs the job that has waited longest, even if the time is up', () => {
+    const { jobs, record, edit, plan } = project()
+    edit('python/x.py')
+    record(jobs[0], { inputs: 'earlier', ended: 9 })
+    const queue = new Queue(plan('--minutes=0'))
+    expect(namesOf(jobs.flatMap(() => queue.take(0) ?? []))).toEqual(['c', 'b'])
   })
 
   it('reaches every job within the rotation, on machines that keep no records', () => {

@@ -40,3 +40,13 @@ export function inTurns(jobs: Job[], lastRun: (job: Job) => JobRecord | undefine
     ...waiting.sort((a, b) => a.since - b.since).map(({ job }) => job),
   ]
 }
+
+/**
+ * Adds the job whose turn it is to the core. Otherwise a long job might never fit into the time that the core leaves,
+ * and on a slow machine no job would.
+ */
+export function withFirstTurnAssured(jobs: Job[]): Job[] {
+  const fixed = jobs.filter(({ tier }) => tier !== 'rotating')
+  const [first, ...others] = jobs.filter(({ tier }) => tier === 'rotating')
+  return first ? [...longestFirst([...fixed, { ...first, tier: 'core' }]), ...others] : jobs
+}

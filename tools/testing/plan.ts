@@ -1,7 +1,7 @@
 import type { Wanted } from './arguments.ts'
 import type { Inputs } from './inputs.ts'
 import { named, type Job } from './jobs.ts'
-import { inTurns, longestFirst, shardsOf } from './order.ts'
+import { inTurns, longestFirst, shardsOf, withFirstTurnAssured } from './order.ts'
 import type { Records } from './records.ts'
 
 /** Returns the jobs that the arguments ask for, in order, and those of them that have to run. */
@@ -21,5 +21,6 @@ export function planRun(
     // Skipped tests would most likely be skipped again, which is a poor use of limited time.
     return status !== 'passed' && !(isLimited && status === 'skipped tests')
   }
-  return { wanted, due: wanted.filter(isDue) }
+  const due = wanted.filter(isDue)
+  return { wanted, due: isLimited ? withFirstTurnAssured(due) : due }
 }
