@@ -12,7 +12,8 @@ interface Tab {
 export const test = base.extend<object, { tabs: Tab[] }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
   tabs: [({}, use) => use([]), { scope: 'worker' }],
-  page: async ({ browser, tabs, slowdown }, use, { file }) => {
+  page: async ({ browser, tabs, slowdown }, use, { titlePath }) => {
+    const file = titlePath[0]!
     if (tabs[0]?.file !== file) {
       await tabs.pop()?.page.context().close()
       const context = await browser.newContext()

@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { ROOT } from '../../src/cli/system/paths.ts'
+import { numberedBatches, walkBatches } from './batches.ts'
 
 /**
  * The table that defines where each test file runs. `npm test` is quick: it runs the files of QUICK and all files that
@@ -31,7 +32,7 @@ export const QUICK = [
   'tests/conformance/runner.test.ts',
 ]
 
-const FOUR_BATCHES = [1, 2, 3, 4].map((n) => `batch-${n}`)
+const FOUR_BATCHES = numberedBatches(4)
 
 const foldersIn = (folder: string): string[] =>
   fs
@@ -46,7 +47,11 @@ const lessons = (part: string): Suite => ({
   batches: foldersIn(`lessons/${part}`).filter((lesson) => !lesson.endsWith('-exam')),
 })
 
-const walks = (part: string): Suite => ({ name: `browser-walk-${part}`, files: [`tests/browser/walk-${part}.spec.ts`] })
+const walks = (part: string): Suite => ({
+  name: `browser-walk-${part}`,
+  files: [`tests/browser/walk-${part}.spec.ts`],
+  batches: walkBatches(foldersIn(`lessons/${part}`).length),
+})
 
 export const SUITES: Suite[] = [
   { name: 'solutions', files: ['tests/lessons/solutions.test.ts'], batches: foldersIn('lessons'), isCore: true },

@@ -1,4 +1,5 @@
 import { messageOf } from '../../../src/lib/error-message.ts'
+import { walkBatches } from '../../../tools/testing/batches.ts'
 import { WALKS } from '../../lessons/walks.ts'
 import { goToLesson, test } from '../one-tab.ts'
 import { LAPTOP, SLOW } from '../page.ts'
@@ -17,8 +18,11 @@ export function playLessons(prefix: string): void {
     contextOptions: { reducedMotion: 'reduce' },
   })
   test.describe.configure({ timeout: 600_000 })
-  for (const id of Object.keys(WALKS).filter((one) => one.startsWith(prefix))) {
-    test(`[U44] ${id}: what each link of the text promises is in view on a laptop`, async ({ page }) => {
+  const ids = Object.keys(WALKS).filter((id) => id.startsWith(prefix))
+  const batches = walkBatches(ids.length)
+  for (const [i, id] of ids.entries()) {
+    const batch = batches[i % batches.length]!
+    test(`[U44] ${id}: what each link of the text promises is in view on a laptop (${batch})`, async ({ page }) => {
       const witness = new Witness(page, id)
       await play(page, id, witness).catch((error: unknown) => witness.reports(`cannot go on: ${messageOf(error)}`))
       if (witness.failures.length > 0) throw new Error(witness.failures.join('\n'))
