@@ -85,6 +85,8 @@ export default defineConfig(({ mode }) => ({
     // Whoever imports one name of these folders gets its file alone, not all that their index.ts names.
     rolldownOptions: {
       output: { codeSplitting: { groups } },
+      // The first build downloads the lessons' packages, for which it would print a page of timings.
+      checks: { bundlerTimings: false },
       treeshake: {
         moduleSideEffects: [
           {
