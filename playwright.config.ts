@@ -23,9 +23,8 @@ export default defineConfig<Slowness>({
   testDir: 'tests/browser',
   testMatch: '**/*.spec.ts',
   outputDir: 'test-results',
-  // These only detect a hang. Another job of the run takes half of the machine meanwhile.
-  timeout: 120_000 * SLOWDOWN,
-  expect: { timeout: 30_000 * SLOWDOWN },
+  timeout: 60_000 * SLOWDOWN,
+  expect: { timeout: 15_000 * SLOWDOWN },
   // Each page holds several interpreters: two at once would fight for two cores.
   workers: 1,
   forbidOnly: Boolean(process.env['CI']),
