@@ -1,6 +1,6 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
-import { ROOT } from './src/cli/system/paths.ts'
+import { ROOT } from './src/node/system/paths.ts'
 import { REDOC } from './tools/redoc.ts'
 import { byIsolation } from './tools/testing/isolation.ts'
 import { runnerOf, testFiles } from './tools/testing/places.ts'

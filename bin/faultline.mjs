@@ -2,8 +2,8 @@
 // @ts-check
 import fs from 'node:fs'
 import path from 'node:path'
-import { bootstrap } from '../src/cli/bootstrap/launch.mjs'
-import { fail, ROOT, run } from '../src/cli/bootstrap/run.mjs'
+import { bootstrap } from '../src/node/bootstrap/launch.mjs'
+import { fail, ROOT, run } from '../src/node/bootstrap/run.mjs'
 
 /**
  * The `faultline` command: sets up what is missing, then runs src/cli/main.ts on the project's Node, or the one file

@@ -3,12 +3,33 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { findCircle } from './circle.ts'
 
+/** The parts that run both in the page and in Node. */
+const CORE = [
+  'protocols',
+  'shell',
+  'kernel',
+  'process',
+  'process/inference',
+  'lab',
+  'lab/packages',
+  'lab/doctor',
+  'lab/scaffold',
+  'servers',
+  'servers/postgres',
+  'views',
+  'checks',
+  'course',
+  'runtime',
+  'runtime/host',
+  'authoring',
+]
+
 /**
  * The architecture as a table: what each part of src/ may import besides itself, `lib` and `contract`. A file belongs
- * to the longest name that contains it. `page/app` and `cli` connect the rest, and nothing imports code from outside
- * src/.
+ * to the longest name that contains it. `page/app` and `cli` connect the rest, and nothing imports them or code from
+ * outside src/.
  */
-const MAY_IMPORT: Record<string, string[] | 'all of src'> = {
+const MAY_IMPORT: Record<string, string[]> = {
   lib: [],
   contract: [],
   'protocols/grpc': ['protocols/http', 'protocols/http2', 'protocols/protobuf'],
@@ -36,7 +57,7 @@ const MAY_IMPORT: Record<string, string[] | 'all of src'> = {
   'checks/explore': ['kernel'],
   'checks/scenario': ['checks/explore', 'course/lesson', 'lab'],
   'checks/chaos': ['lab'],
-  'course/lesson': ['lab', 'course/sitting'],
+  'course/lesson': ['lab', 'lab/packages', 'course/sitting'],
   'course/sitting': [],
   'course/certify': [],
   runtime: ['kernel', 'servers', 'servers/postgres', 'process', 'lab', 'checks'],
@@ -45,8 +66,13 @@ const MAY_IMPORT: Record<string, string[] | 'all of src'> = {
   'page/mocks': [],
   'page/stores': ['protocols/http', 'course/certify', 'course/sitting', 'views/reducers'],
   'page/ui': ['course/certify', 'course/sitting', 'page/stores', 'views'],
-  'page/app': 'all of src',
-  cli: 'all of src',
+  authoring: ['checks/grade', 'course', 'lab', 'runtime'],
+  node: CORE,
+  grading: [...CORE, 'node'],
+  publish: [...CORE, 'node', 'grading'],
+  school: [...CORE, 'node', 'grading', 'publish'],
+  'page/app': [...CORE, 'page'],
+  cli: [...CORE, 'node', 'grading', 'publish', 'school', 'page/folder', 'page/stores'],
 }
 
 const WITHOUT_PLATFORM = /^(node:|react|pyodide|zustand|vite|idb)/
@@ -54,10 +80,9 @@ const WITHOUT_PLATFORM = /^(node:|react|pyodide|zustand|vite|idb)/
 /** Packages that a folder must not import, because the core runs both in a worker and in Node. */
 const NOT_IN: Record<string, RegExp> = {
   ...Object.fromEntries(
-    ['lib', 'contract', 'protocols', 'shell', 'kernel', 'servers', 'views', 'course/sitting'].map((name) => [
-      name,
-      WITHOUT_PLATFORM,
-    ]),
+    ['lib', 'contract', 'protocols', 'shell', 'kernel', 'servers', 'views', 'course/sitting', 'authoring'].map(
+      (name) => [name, WITHOUT_PLATFORM],
+    ),
   ),
   process: /^(react|zustand|vite|idb)/,
   'lab/packages': /^(node:|react|pyodide|zustand|vite)/,
@@ -118,7 +143,6 @@ export function violation({ file, line, specifier }: Import): string | null {
   const target = path.posix.join(path.posix.dirname(file), specifier)
   if (target.startsWith('..') && !target.endsWith('?raw')) return `${where}: src may import no code from outside it`
   const allowed = MAY_IMPORT[own]!
-  if (allowed === 'all of src') return null
   const part = partOf(target, MAY_IMPORT) ?? target
   // A group's name stands for all its parts, unless the group has files of its own.
   const names = [own, ...allowed, ...(own === 'lib' ? [] : ['lib', 'contract'])]
@@ -157,14 +181,14 @@ describe('layering', () => {
     expect(circle(files.flatMap((file) => importsOf(file, fs.readFileSync(path.join(SRC, file), 'utf8'))))).toBeNull()
   })
 
-  it('src has at most 14 folders, and tests mirror them', () => {
+  it('src has at most 19 folders, and tests mirror them', () => {
     const foldersIn = (folder: string): string[] =>
       fs
         .readdirSync(folder, { withFileTypes: true })
         .filter((entry) => entry.isDirectory())
         .map(({ name }) => name)
     const folders = foldersIn(SRC)
-    expect(folders.length).toBeLessThanOrEqual(14)
+    expect(folders.length).toBeLessThanOrEqual(19)
     expect(foldersIn(import.meta.dirname).filter((name) => ![...folders, ...OTHER_TESTS].includes(name))).toEqual([])
   })
 
@@ -190,6 +214,11 @@ describe('layering', () => {
     ['kernel/clock.ts', 'node:fs'],
     ['page/stores/run.ts', '../app/composition-root.ts'],
     ['cli/main.ts', '../../tools/build.ts'],
+    ['school/server.ts', '../cli/output/print.ts'],
+    ['page/app/main.tsx', '../../node/errors.ts'],
+    ['grading/grader.ts', '../school/queue.ts'],
+    ['node/versions.ts', '../grading/course.ts'],
+    ['authoring/check-lesson.ts', 'node:fs'],
     ['unknown/file.ts', '../contract/run.ts'],
   ])('tells that %s may not import %s', (file, specifier) => {
     const found = importsOf(file, `// a line\nimport { x } from '${specifier}'\n`)

@@ -1,4 +1,4 @@
-import type { RunningServer } from '../src/cli/site/serve.ts'
+import type { RunningServer } from '../src/publish/site/serve.ts'
 
 /** The message of `npm start` once the server runs. `wanted` is the port that it tried first. */
 export function announcement({ url, port }: Pick<RunningServer, 'url' | 'port'>, wanted: number): string {

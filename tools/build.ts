@@ -2,16 +2,16 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import type { InlineConfig } from 'vite'
-import { indexSetting, writeIndexSetting } from '../src/cli/packages/index-setting.ts'
-import { sourceDigest } from '../src/cli/versions.ts'
+import { indexSetting, writeIndexSetting } from '../src/node/packages/index-setting.ts'
+import { sourceDigest } from '../src/node/versions.ts'
 import { addHost } from './host/package.ts'
-import { hashFolder, megabytes, replaceFolder, sha256File } from '../src/cli/system/files.ts'
-import { finishSite, sizeOfFolder } from '../src/cli/site/finish-site.ts'
-import { isolatedPage } from '../src/cli/site/isolated-page.ts'
+import { hashFolder, megabytes, replaceFolder, sha256File } from '../src/node/system/files.ts'
+import { finishSite, sizeOfFolder } from '../src/publish/site/finish-site.ts'
+import { isolatedPage } from '../src/publish/site/isolated-page.ts'
 import { exclusively } from './mutex.ts'
-import { isPackedOfEditor } from '../src/cli/site/pack-editor.ts'
-import { encodeXz } from '../src/cli/site/xz.ts'
-import { ANY_COURSE_PAGE, CACHE, DIST, EDITOR, IMAGE, ROOT } from '../src/cli/system/paths.ts'
+import { isPackedOfEditor } from '../src/publish/site/pack-editor.ts'
+import { encodeXz } from '../src/publish/site/xz.ts'
+import { ANY_COURSE_PAGE, CACHE, DIST, EDITOR, IMAGE, ROOT } from '../src/node/system/paths.ts'
 import { orExplain, setup } from './setup.ts'
 import { runStep, type Step } from './steps.ts'
 
@@ -126,7 +126,7 @@ export async function buildPageForAnyCourse(): Promise<string> {
 function packStep(): Step {
   return {
     name: 'Packing for hosts',
-    inputs: [hashOf('public/sandbox/manifest.json'), hashFolder(path.join(ROOT, 'src/cli/site'))],
+    inputs: [hashOf('public/sandbox/manifest.json'), hashFolder(path.join(ROOT, 'src/publish/site'))],
     outputs: ['first.xz', 'manifest.json'].map((name) => path.join(DIST, 'sandbox', name)),
     async run(progress) {
       const from = { image: IMAGE, editor: EDITOR }

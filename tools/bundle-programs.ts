@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { build, type Plugin } from 'vite'
-import { ROOT } from '../src/cli/system/paths.ts'
+import { ROOT } from '../src/node/system/paths.ts'
 import { BundledLibraries } from './notices/libraries.ts'
 
 export interface Programs {

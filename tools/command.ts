@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
-import { hashFolder, replaceFolder, sha256File } from '../src/cli/system/files.ts'
-import { CACHE, ROOT } from '../src/cli/system/paths.ts'
+import { hashFolder, replaceFolder, sha256File } from '../src/node/system/files.ts'
+import { CACHE, ROOT } from '../src/node/system/paths.ts'
 import type { Step } from './steps.ts'
 
 const COMMAND = path.join(CACHE, 'command')
@@ -42,7 +42,7 @@ export function commandStep(): Step {
       const sources = new Set(MAKERS)
       await bundlePrograms(next, {
         entries: ENTRIES,
-        instead: { 'src/cli/sandbox/places.ts': 'src/cli/bundled/places.ts' },
+        instead: { 'src/node/sandbox/places.ts': 'src/cli/bundled/places.ts' },
         target: 'node26',
         plugins: [addresses(ENTRIES, '../..'), plainBuiltins(), listing(sources)],
         external: OUTSIDE,

@@ -1,5 +1,5 @@
 import { createServer } from 'vite'
-import { ROOT } from '../src/cli/system/paths.ts'
+import { ROOT } from '../src/node/system/paths.ts'
 import { orExplain, setup } from './setup.ts'
 
 /** `npm run dev`: starts Vite's own server, which reloads the page when a file is saved. */

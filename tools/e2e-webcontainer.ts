@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { build } from './build.ts'
-import { ROOT } from '../src/cli/system/paths.ts'
+import { ROOT } from '../src/node/system/paths.ts'
 import { orExplain } from './setup.ts'
 
 /** `npm run e2e:webcontainer`: runs the sandbox port's tests against the real WebContainers. Needs a network. */

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../src/cli/system/paths.ts'
+import { ROOT } from '../src/node/system/paths.ts'
 import { FOLDER, formatter, pythonFiles, readConfig } from './testing/lint-python.ts'
 
 /**

@@ -1,3 +1,3 @@
-import { launch } from '../src/cli/bootstrap/launch.mjs'
+import { launch } from '../src/node/bootstrap/launch.mjs'
 
 await launch('grading/main.ts')

@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { listFiles, megabytes } from '../src/cli/system/files.ts'
+import { listFiles, megabytes } from '../src/node/system/files.ts'
 import { pack } from './host/pack.ts'
 import { makePackage, PACKAGE } from './host/package.ts'
-import { CACHE } from '../src/cli/system/paths.ts'
+import { CACHE } from '../src/node/system/paths.ts'
 import { orExplain, setup } from './setup.ts'
 
 /** `npm run host-package`: makes .cache/faultline-host and its tarball, as `npm publish` would send it. */

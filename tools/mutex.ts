@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { CACHE } from '../src/cli/system/paths.ts'
+import { CACHE } from '../src/node/system/paths.ts'
 
 const POLL_MS = 200
 

@@ -1,6 +1,6 @@
 // @ts-check
 import path from 'node:path'
-import { fail, ROOT } from '../src/cli/bootstrap/run.mjs'
+import { fail, ROOT } from '../src/node/bootstrap/run.mjs'
 
 /**
  * npm's `prepare` script. To install from a git address, npm clones the repository into its cache, runs this script

@@ -3,10 +3,10 @@ import path from 'node:path'
 import type { TimedCommand, WorldCommand } from '../src/contract/commands.ts'
 import type { LabEvent } from '../src/contract/events.ts'
 import { SECOND } from '../src/lib/time.ts'
-import { runRequest } from '../src/cli/run-request.ts'
-import { createProcessRuntime } from '../src/cli/sandbox/index.ts'
+import { runRequest } from '../src/runtime/run-request.ts'
+import { createProcessRuntime } from '../src/node/sandbox/index.ts'
 import { loadLesson } from '../src/course/lesson/load.ts'
-import { ROOT } from '../src/cli/system/paths.ts'
+import { ROOT } from '../src/node/system/paths.ts'
 
 /**
  * For maintainers: records the run that the first page plays. The starter of a lesson loses the service that it calls,

@@ -1,7 +1,7 @@
 import path from 'node:path'
-import { writeAtomic } from '../src/cli/system/files.ts'
-import { fetchNpmPackage } from '../src/cli/system/npm-package.ts'
-import { CACHE } from '../src/cli/system/paths.ts'
+import { writeAtomic } from '../src/node/system/files.ts'
+import { fetchNpmPackage } from '../src/node/system/npm-package.ts'
+import { CACHE } from '../src/node/system/paths.ts'
 import type { Step } from './steps.ts'
 
 /** ReDoc, which FastAPI shows at /redoc: the single file that its page loads, for the preview. */

@@ -7,7 +7,7 @@ import { MOST_RESUME_DATA } from '../src/page/app/lms/session.ts'
 import { writeDiff } from '../src/page/app/lms/work-diff.ts'
 import { editsOf } from '../src/contract/files.ts'
 import { loadLessons } from '../src/course/lesson/load.ts'
-import { ROOT } from '../src/cli/system/paths.ts'
+import { ROOT } from '../src/node/system/paths.ts'
 
 const SOME_DAY = Date.UTC(2027, 0, 1)
 const lessons = (await loadLessons(process.argv[2] ?? ROOT)).map(({ lesson }) => lesson)

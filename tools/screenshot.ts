@@ -3,8 +3,8 @@ import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { chromium, type Page } from 'playwright-core'
 import { CHROMIUM_FLAGS, ensureChromium } from '../src/cli/browser/chromium.ts'
-import { serve } from '../src/cli/site/serve.ts'
-import { DIST, ROOT } from '../src/cli/system/paths.ts'
+import { serve } from '../src/publish/site/serve.ts'
+import { DIST, ROOT } from '../src/node/system/paths.ts'
 
 /** `npx node tools/screenshot.ts [--root SITE]`: retakes the README's picture from a built site, dist/ by default. */
 const PICTURE = path.join(ROOT, 'docs/images/lesson.png')

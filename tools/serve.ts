@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { serve } from '../src/cli/site/serve.ts'
-import { UNPACKED_DIST } from '../src/cli/system/paths.ts'
+import { serve } from '../src/publish/site/serve.ts'
+import { UNPACKED_DIST } from '../src/node/system/paths.ts'
 
 /** Serves dist/ as `npm start` does, or another folder, and prints its address. */
 const { values } = parseArgs({

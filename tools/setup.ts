@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { commandStep } from './command.ts'
-import { listFiles, writeAtomic } from '../src/cli/system/files.ts'
+import { listFiles, writeAtomic } from '../src/node/system/files.ts'
 import { exclusively } from './mutex.ts'
-import { CACHE, IMAGE } from '../src/cli/system/paths.ts'
+import { CACHE, IMAGE } from '../src/node/system/paths.ts'
 import { redocStep } from './redoc.ts'
 import { clusterStep } from './sandbox/cluster-step.ts'
 import { editorStep } from './sandbox/editor-step.ts'
@@ -16,7 +16,7 @@ import {
   stdlibStep,
   wheelsStep,
 } from './sandbox/image-steps.ts'
-import { readLock } from '../src/cli/packages/lock-file.ts'
+import { readLock } from '../src/node/packages/lock-file.ts'
 import { makeManifest, writeManifest } from './sandbox/manifest.ts'
 import { modelsStep } from './sandbox/models-step.ts'
 import { packsStep } from './sandbox/packs-step.ts'

@@ -1,9 +1,9 @@
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { announcement } from './announce.ts'
-import { run } from '../src/cli/bootstrap/run.mjs'
-import { UNPACKED_DIST } from '../src/cli/system/paths.ts'
-import { serve } from '../src/cli/site/serve.ts'
+import { run } from '../src/node/bootstrap/run.mjs'
+import { UNPACKED_DIST } from '../src/node/system/paths.ts'
+import { serve } from '../src/publish/site/serve.ts'
 import { orExplain } from './setup.ts'
 
 /** `npm start`: sets up, builds and serves the app. `npm start -- --port 8080` chooses the port to try first. */

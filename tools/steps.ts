@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { sha256, sha256File, writeAtomic } from '../src/cli/system/files.ts'
-import { sourcesOf } from '../src/cli/system/imports.ts'
-import { CACHE, ROOT } from '../src/cli/system/paths.ts'
-import { Progress } from '../src/cli/system/step-progress.ts'
+import { sha256, sha256File, writeAtomic } from '../src/node/system/files.ts'
+import { sourcesOf } from '../src/node/system/imports.ts'
+import { CACHE, ROOT } from '../src/node/system/paths.ts'
+import { Progress } from '../src/node/system/step-progress.ts'
 
 /**
  * A step of the set-up: its inputs, its outputs and its work. It runs only if the hash of its inputs has changed or an

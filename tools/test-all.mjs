@@ -1,4 +1,4 @@
-import { launch } from '../src/cli/bootstrap/launch.mjs'
+import { launch } from '../src/node/bootstrap/launch.mjs'
 
 // The time limit starts here, because it includes the set-up.
 process.env['TEST_BEGAN'] = String(Date.now())

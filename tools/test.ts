@@ -1,4 +1,4 @@
-import { fail } from '../src/cli/bootstrap/run.mjs'
+import { fail } from '../src/node/bootstrap/run.mjs'
 import { Inputs } from './testing/inputs.ts'
 import { named, quickJobs } from './testing/jobs.ts'
 import { longestFirst } from './testing/order.ts'

@@ -4,10 +4,10 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import zlib from 'node:zlib'
-import { sha256, writeAtomic } from '../../src/cli/system/files.ts'
-import { CACHE } from '../../src/cli/system/paths.ts'
-import { fileFor } from '../../src/cli/site/serve.ts'
-import { contentType } from '../../src/cli/site/static-file.ts'
+import { sha256, writeAtomic } from '../../src/node/system/files.ts'
+import { CACHE } from '../../src/node/system/paths.ts'
+import { fileFor } from '../../src/publish/site/serve.ts'
+import { contentType } from '../../src/publish/site/static-file.ts'
 
 /** A visitor's connection. All responses share its speed, and each waits before its first byte. */
 export interface Connection {

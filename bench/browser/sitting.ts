@@ -2,8 +2,8 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import type { BrowserContext, Page } from 'playwright-core'
-import { serve } from '../../src/cli/site/serve.ts'
-import { DIST } from '../../src/cli/system/paths.ts'
+import { serve } from '../../src/publish/site/serve.ts'
+import { DIST } from '../../src/node/system/paths.ts'
 import { launchWithProfile } from './launch.ts'
 
 /** Runs `work` with the built site and a Chromium whose profile is on disk, as a candidate's is. */

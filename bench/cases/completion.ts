@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
-import { DIST } from '../../src/cli/system/paths.ts'
-import { serve } from '../../src/cli/site/serve.ts'
+import { DIST } from '../../src/node/system/paths.ts'
+import { serve } from '../../src/publish/site/serve.ts'
 import { launch, openPage } from '../browser/launch.ts'
 import type { Bench } from '../kit/bench.ts'
 import { now } from '../kit/clock.ts'

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { Bench } from '../kit/bench.ts'
 import { rounded } from '../kit/line.ts'
 import { take, type Taken } from '../limits/command.ts'

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE } from '../../src/cli/system/paths.ts'
+import { CACHE } from '../../src/node/system/paths.ts'
 import { openBed, ourEdits, SETTLE_MS, SPARE_MS, warmed } from '../browser/chromium.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { now } from '../kit/clock.ts'

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { Page } from 'playwright-core'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { NO_REPORT, type SittingRecord } from '../../src/contract/sitting.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { MINUTE, planOf, type SittingLesson } from '../../src/course/sitting/plan.ts'

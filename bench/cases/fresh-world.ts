@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { PAIR, runRequest } from '../../tests/runtime/labs.ts'
-import { CACHE } from '../../src/cli/system/paths.ts'
+import { CACHE } from '../../src/node/system/paths.ts'
 import type { Bench } from '../kit/bench.ts'
 import { now } from '../kit/clock.ts'
 import { byTurns } from '../kit/rounds.ts'

@@ -2,8 +2,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { pack } from '../../tools/host/pack.ts'
 import { makePackage } from '../../tools/host/package.ts'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { CACHE } from '../../src/cli/system/paths.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { CACHE } from '../../src/node/system/paths.ts'
 import type { Bench } from '../kit/bench.ts'
 
 const sizeOf = (folder: string): number =>

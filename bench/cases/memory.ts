@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { Bench } from '../kit/bench.ts'
 import { jsonOf } from '../kit/child.ts'
 import { median, rounded } from '../kit/line.ts'

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { Servers } from '../../tools/conformance/servers/pool.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { times, type Bench } from '../kit/bench.ts'
 import { jsonOf } from '../kit/child.ts'
 import { median, rounded } from '../kit/line.ts'

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { Bench } from '../kit/bench.ts'
 import { linesOf } from '../kit/child.ts'
 

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 
 /**
  * Runs a TypeScript file in a separate Node process, and returns the lines that it prints. Memory must be measured in a

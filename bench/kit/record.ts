@@ -1,6 +1,6 @@
 import os from 'node:os'
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { Bench, Line } from './bench.ts'
 import { extrasOf, number, shown } from './table.ts'
 

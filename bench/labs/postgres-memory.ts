@@ -1,7 +1,7 @@
 import type { ProcessInput, ProcessSpec } from '../../src/contract/process.ts'
 import { withPostgres } from '../../src/servers/postgres/process.ts'
 import { readImage } from '../../src/process/read-image.ts'
-import { IMAGE } from '../../src/cli/system/paths.ts'
+import { IMAGE } from '../../src/node/system/paths.ts'
 
 /**
  * Prints the memory (MB) of the lab's PostgreSQL server, and of each of ten connections that have asked something. Runs

@@ -5,7 +5,7 @@ import { MachinePool } from '../../src/process/pool.ts'
 import { readImage } from '../../src/process/read-image.ts'
 import type { World } from '../../src/kernel/index.ts'
 import { newWorld } from '../../src/runtime/engine/new-world.ts'
-import { IMAGE } from '../../src/cli/system/paths.ts'
+import { IMAGE } from '../../src/node/system/paths.ts'
 
 /** The kernel with real interpreters in the same thread, for benchmarks that look below the sandbox port. */
 export interface Direct {

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE } from '../../src/cli/system/paths.ts'
+import { CACHE } from '../../src/node/system/paths.ts'
 import { processorMs } from '../kit/processor.ts'
 import { HOPS, REQUESTS_AT_ONCE, WARM_UP } from '../labs/hops.ts'
 import { eachAnew, load, untilAnswer } from './http.ts'

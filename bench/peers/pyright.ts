@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE, ROOT } from '../../src/cli/system/paths.ts'
+import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { initialize } from '../../src/page/ui/editor/python/initialize.ts'
 import { configFor } from '../../src/page/ui/editor/python/settings.ts'
 import type { Python } from './python.ts'

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { findPython } from '../../src/cli/bootstrap/python.mjs'
-import { CACHE, LOCK } from '../../src/cli/system/paths.ts'
-import { findPip, lastError, runPip } from '../../src/cli/packages/pip.ts'
+import { findPython } from '../../src/node/bootstrap/python.mjs'
+import { CACHE, LOCK } from '../../src/node/system/paths.ts'
+import { findPip, lastError, runPip } from '../../src/node/packages/pip.ts'
 import { MissingPeer } from './missing.ts'
 
 /** CPython with the same versions of FastAPI, uvicorn and HTTPX2 as the sandbox, fetched once into .cache/bench. */

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { WHEELS } from '../../src/cli/system/paths.ts'
+import { WHEELS } from '../../src/node/system/paths.ts'
 
 /**
  * The wheels that `import fastapi, httpx` needs, which set-up has fetched for the sandbox. uvicorn is not needed; see

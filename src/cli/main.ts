@@ -1,15 +1,15 @@
-import { enableCompileCache } from './compile-cache.ts'
+import { enableCompileCache } from '../node/compile-cache.ts'
 
 enableCompileCache()
-const { explain } = await import('./explain-error.ts')
-const { makeProgram } = await import('./program.ts')
+const { explain } = await import('./output/explain-error.ts')
+const { makeProgram } = await import('./program/index.ts')
 
 /** The `faultline` command. Learner code never runs in this process; see sandbox/. */
 async function main(argv: string[]): Promise<void> {
   try {
     // Commander would need the version in advance, and in a checkout it takes reading the sources.
     if (argv[0] === '--version' || argv[0] === '-V') {
-      const { faultlineVersion } = await import('./versions.ts')
+      const { faultlineVersion } = await import('../node/versions.ts')
       process.stdout.write(`${await faultlineVersion()}\n`)
       return
     }

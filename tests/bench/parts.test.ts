@@ -14,7 +14,7 @@ import { pinned } from '../../bench/peers/python.ts'
 import { neededWheels } from '../../bench/peers/wheels.ts'
 import type { LabEvent } from '../../src/contract/events.ts'
 import type { RunListener, SandboxRuntime } from '../../src/contract/runtime.ts'
-import { LOCK } from '../../src/cli/system/paths.ts'
+import { LOCK } from '../../src/node/system/paths.ts'
 import { runRequest } from '../runtime/labs.ts'
 
 describe('rounds', () => {

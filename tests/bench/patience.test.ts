@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 
 const read = (file: string): string => fs.readFileSync(path.join(ROOT, file), 'utf8')
 const sources = listFiles(path.join(ROOT, 'bench')).map((name) => `bench/${name}`)

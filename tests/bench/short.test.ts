@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 import { CASES } from '../../bench/cases.ts'
 import type { Line } from '../../bench/kit/bench.ts'
 import { NO_PEER } from '../../bench/peers/missing.ts'
-import { DIST, ROOT } from '../../src/cli/system/paths.ts'
+import { DIST, ROOT } from '../../src/node/system/paths.ts'
 import type { Ended } from '../cli/faultline.ts'
 
 /** A benchmark's first run also fetches or builds its peer. */

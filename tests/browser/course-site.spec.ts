@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { serve, type RunningServer } from '../../src/cli/site/serve.ts'
+import { serve, type RunningServer } from '../../src/publish/site/serve.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { violations } from './axe.ts'
 import { editorReady, openFile, replaceFile, SLOW } from './page.ts'

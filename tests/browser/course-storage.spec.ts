@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { expect, test, type Page } from './test.ts'
 
 /** Serves the module that keeps the learners' work, as it is, beside a page that does not use it. */

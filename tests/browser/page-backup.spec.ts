@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { devices } from '@playwright/test'
-import { serve } from '../../src/cli/site/serve.ts'
+import { serve } from '../../src/publish/site/serve.ts'
 import { readProgress } from '../../src/page/stores/progress-file.ts'
 import { isDeclared } from '../page/stores/inventory.ts'
 import { violations } from './axe.ts'

@@ -1,5 +1,5 @@
-import { serve } from '../../src/cli/site/serve.ts'
-import { DIST } from '../../src/cli/system/paths.ts'
+import { serve } from '../../src/publish/site/serve.ts'
+import { DIST } from '../../src/node/system/paths.ts'
 import { violations } from './axe.ts'
 import { editorReady, LAPTOP, openFile, openLesson, openPanel, PHONE, replaceFile, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'

@@ -1,6 +1,6 @@
 import type { BrowserContext } from '@playwright/test'
 import { SECOND } from '../../src/lib/time.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 import { storedCheckpoint } from './stored-checkpoint.ts'
 import { expect, test, type Page } from './test.ts'

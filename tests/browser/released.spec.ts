@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { BrowserContext } from '@playwright/test'
-import { serve } from '../../src/cli/site/serve.ts'
+import { serve } from '../../src/publish/site/serve.ts'
 import type { Project } from '../../src/page/stores/playground/types.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { released, releasedJson } from '../surface/released/files.ts'

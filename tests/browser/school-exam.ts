@@ -1,8 +1,8 @@
-import { EXAM } from '../cli/school/tiny-exam.ts'
+import { EXAM } from '../school/tiny-exam.ts'
 import { code, editorReady, openFile, replaceFile } from './page.ts'
 import { expect, type Page } from './test.ts'
 
-export { examCourse } from '../cli/school/tiny-exam.ts'
+export { examCourse } from '../school/tiny-exam.ts'
 
 /** The steps of sitting the tiny exam in a school. Each takes the page of a member who is signed in. */
 

@@ -1,4 +1,4 @@
-import { EXAM } from '../cli/school/tiny-exam.ts'
+import { EXAM } from '../school/tiny-exam.ts'
 import { violations } from './axe.ts'
 import { code, editorReady, LAPTOP, openFile, PHONE } from './page.ts'
 import { beginExam, examCourse, examRunning, handInExam, openExam, passExam, readTask, repair } from './school-exam.ts'

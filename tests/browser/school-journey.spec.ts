@@ -1,5 +1,5 @@
 import fs from 'node:fs'
-import { EXAM } from '../cli/school/tiny-exam.ts'
+import { EXAM } from '../school/tiny-exam.ts'
 import { violations } from './axe.ts'
 import { code, editorReady, LAPTOP, openLesson, PHONE, replaceFile, SLOW } from './page.ts'
 import { examCourse, examRunning, passExam, readTask, repair } from './school-exam.ts'

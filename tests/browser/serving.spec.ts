@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test'
 import path from 'node:path'
-import { sizeOfFolder } from '../../src/cli/site/finish-site.ts'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { DIST } from '../../src/cli/system/paths.ts'
-import { serve } from '../../src/cli/site/serve.ts'
+import { sizeOfFolder } from '../../src/publish/site/finish-site.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { DIST } from '../../src/node/system/paths.ts'
+import { serve } from '../../src/publish/site/serve.ts'
 import { servicesReady } from './page.ts'
 
 /** Collects all errors in a page, and all requests to other hosts. */

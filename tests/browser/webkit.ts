@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import { expect, test } from '@playwright/test'
-import { serve } from '../../src/cli/site/serve.ts'
+import { serve } from '../../src/publish/site/serve.ts'
 import { inside, UNPACKED } from '../../tools/webkit/unpacked.ts'
 
 /** WebKitGTK, driven by WebDriver. Playwright can drive only a WebKit of its own. */

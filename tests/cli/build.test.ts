@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
-import { siteCourse } from '../../src/cli/site/course.ts'
-import { pageFiles } from '../../src/cli/site/page.ts'
-import { worldScript } from '../../src/cli/site/world-script.ts'
+import { siteCourse } from '../../src/publish/site/course.ts'
+import { pageFiles } from '../../src/publish/site/page.ts'
+import { worldScript } from '../../src/publish/site/world-script.ts'
 import { course, lesson } from './course.ts'
 import { faultline, folder } from './faultline.ts'
 

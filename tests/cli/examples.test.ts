@@ -1,8 +1,8 @@
 import { existsSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { examplesIn } from '../../src/cli/help-examples.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { examplesIn } from '../../src/cli/program/help-examples.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline, folder } from './faultline.ts'
 
 const words = (line: string): string[] =>

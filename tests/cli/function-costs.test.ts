@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { billText, Spending } from '../../src/cli/function-costs.ts'
+import { billText, Spending } from '../../src/cli/output/function-costs.ts'
 import { functionsRun } from '../page/ui/panels/harness/functions-lab.ts'
 import { lab as pair } from '../page/ui/panels/harness/lesson.ts'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { throttledHeartbeat } from '../../src/cli/search/heartbeat.ts'
 import { makeWorld } from '../../src/cli/search/labs.ts'
-import { runRequest } from '../../src/cli/run-request.ts'
+import { runRequest } from '../../src/runtime/run-request.ts'
 
 it('says that it lives once in ten seconds, however much happens', () => {
   let now = 5000

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { makeProgram } from '../../src/cli/program.ts'
+import { makeProgram } from '../../src/cli/program/index.ts'
 
 const program = makeProgram(() => {})
 const listed = program.commands.filter((command) => program.createHelp().visibleCommands(program).includes(command))

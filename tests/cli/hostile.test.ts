@@ -4,8 +4,8 @@ import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { FLAGS } from '../../src/cli/sandbox/permissions.ts'
-import { COMPILED, IMAGE } from '../../src/cli/sandbox/places.ts'
+import { FLAGS } from '../../src/node/sandbox/permissions.ts'
+import { COMPILED, IMAGE } from '../../src/node/sandbox/places.ts'
 import { project } from './course.ts'
 import { faultline, folder } from './faultline.ts'
 
@@ -131,7 +131,7 @@ it('the process that it runs in may do nothing either, should it get so far', ()
   })
 })
 
-const INSIDE = new URL('../../src/cli/sandbox/enter-sandbox.ts', import.meta.url).href
+const INSIDE = new URL('../../src/node/sandbox/enter-sandbox.ts', import.meta.url).href
 
 it('what it may write while it starts (its own compiled modules) it cannot once it has', () => {
   const has = 'process.permission.has("fs.write", where)'

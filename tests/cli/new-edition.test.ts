@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, expect, it } from 'vitest'
-import { siteCourse } from '../../src/cli/site/course.ts'
+import { siteCourse } from '../../src/publish/site/course.ts'
 import { withCurrentStarter } from '../../src/course/lesson/earlier-editions.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { course, lesson } from './course.ts'

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import { zipSync } from 'fflate'
 import { afterAll, describe, expect, it } from 'vitest'
-import { siteCourse, type SiteCourse } from '../../src/cli/site/course.ts'
+import { siteCourse, type SiteCourse } from '../../src/publish/site/course.ts'
 import { gradedFiles } from '../../src/contract/learner-files.ts'
 import type { LessonInPage } from '../../src/contract/lesson.ts'
 import { course, lesson } from './course.ts'

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { PAIR } from '../runtime/labs.ts'
 
 // Real interpreters are slow on a busy machine.
@@ -28,8 +28,8 @@ function withPlanted(file: string, honest: string, planted: string): string {
   }
   // The copy's sandbox must be allowed to read the packages and the image in their real places.
   const real = (place: string): string => JSON.stringify(path.join(ROOT, place))
-  replace(copy, 'src/cli/sandbox/places.ts', "at('public/sandbox/')", real('public/sandbox/'))
-  replace(copy, 'src/cli/sandbox/places.ts', "at('node_modules/')", `at('node_modules/'), ${real('node_modules/')}`)
+  replace(copy, 'src/node/sandbox/places.ts', "at('public/sandbox/')", real('public/sandbox/'))
+  replace(copy, 'src/node/sandbox/places.ts', "at('node_modules/')", `at('node_modules/'), ${real('node_modules/')}`)
   replace(copy, file, honest, planted)
   return copy
 }

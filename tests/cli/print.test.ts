@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { plain } from '../../src/cli/print.ts'
+import { plain } from '../../src/lib/terminal-text.ts'
 
 it('[U5] text of others cannot act on a terminal, nor turn the direction of what follows it', () => {
   expect(plain('a\x1b[31mb\r\n\tc')).toBe('a\\x1b[31mb\n\tc')

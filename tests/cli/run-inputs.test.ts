@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readFaultOption, readRequest } from '../../src/cli/run-inputs.ts'
+import { readFaultOption, readRequest } from '../../src/cli/input/run-inputs.ts'
 
 const read = async (fault: object) => (await readFaultOption(JSON.stringify(fault), 0))[0]
 

@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest'
-import { siteCourse } from '../../src/cli/site/course.ts'
+import { siteCourse } from '../../src/publish/site/course.ts'
 import type { LessonInPage } from '../../src/contract/lesson.ts'
 import { course, lesson } from './course.ts'
 import { folder } from './faultline.ts'

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { unzipSync } from 'fflate'
-import { listFiles } from '../../src/cli/system/files.ts'
+import { listFiles } from '../../src/node/system/files.ts'
 
 /** Searches a site for the lines of solutions. It reads the lessons' files itself, without the loader's help. */
 const IS_SECRET = /(^|\/)(solution\/|mutants\/.*\.py$|solution\.diff$|wrong\/)/

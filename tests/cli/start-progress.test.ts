@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Starts } from '../../src/cli/start-progress.ts'
+import { Starts } from '../../src/cli/output/start-progress.ts'
 
 describe('[P1] how far the start of many services is', () => {
   const { isTTY } = process.stderr

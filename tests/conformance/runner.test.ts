@@ -10,7 +10,7 @@ import { fromEnvironment, propertiesOf } from '../../tools/conformance/servers/k
 import { stepCommands, stepsOf } from '../../tools/conformance/steps.ts'
 import { SYSTEMS } from '../../tools/conformance/systems.ts'
 import { labOf } from '../../tools/parity/lab.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 
 const own = (files: Record<string, string>) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'case-'))

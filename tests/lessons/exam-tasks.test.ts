@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe } from 'vitest'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { EXAMS, isAsItSays } from './suite.ts'
 
 const [practice, exam] = EXAMS as [string, string]

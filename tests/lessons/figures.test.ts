@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it, vi } from 'vitest'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { LabEvent } from '../../src/contract/events.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'

@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import type { LessonReport } from '../../src/cli/check/check-lesson.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import type { LessonReport } from '../../src/authoring/check-lesson.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 import { ONE_SANDBOX } from './suite.ts'
 

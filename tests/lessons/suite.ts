@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 
 /** Each further sandbox repeats the first one's warm-up, and the other cores have jobs of their own. */

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { sha256 } from '../../src/cli/system/files.ts'
+import { sha256 } from '../../src/node/system/files.ts'
 import { tabManifest } from '../../src/lib/site-download.ts'
 import { SiteUpdated } from '../../src/lib/site-update.ts'
 import { download } from '../../src/runtime/local/assets.ts'

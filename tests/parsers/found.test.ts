@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseSchedule, readFaults } from '../../src/cli/run-inputs.ts'
+import { parseSchedule, readFaults } from '../../src/cli/input/run-inputs.ts'
 import { readExperiment } from '../../src/checks/chaos/read.ts'
 import { fitsName } from '../../src/contract/container.ts'
 import { readLab } from '../../src/lab/read-lab.ts'

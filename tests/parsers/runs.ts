@@ -1,6 +1,6 @@
 import fc from 'fast-check'
-import { UsageError } from '../../src/cli/errors.ts'
-import { parseSchedule, readFaults } from '../../src/cli/run-inputs.ts'
+import { UsageError } from '../../src/contract/usage-error.ts'
+import { parseSchedule, readFaults } from '../../src/cli/input/run-inputs.ts'
 import { readScenario } from '../../src/cli/search/scenario.ts'
 import type { TimedCommand } from '../../src/contract/commands.ts'
 import type { RunLink } from '../../src/contract/link.ts'

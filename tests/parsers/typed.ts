@@ -1,6 +1,6 @@
 import fc from 'fast-check'
-import { readRequest } from '../../src/cli/run-inputs.ts'
-import { UsageError } from '../../src/cli/errors.ts'
+import { readRequest } from '../../src/cli/input/run-inputs.ts'
+import { UsageError } from '../../src/contract/usage-error.ts'
 import { splitWords } from '../../src/lib/shell-split.ts'
 import { requestOf } from '../../src/page/stores/terminal/curl.ts'
 import { UsageError as TerminalError } from '../../src/page/stores/terminal/options.ts'

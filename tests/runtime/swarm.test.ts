@@ -1,5 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest'
-import { runRequest } from '../../src/cli/run-request.ts'
+import { runRequest } from '../../src/runtime/run-request.ts'
 import type { SwarmNews, SwarmTask } from '../../src/contract/swarm.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'

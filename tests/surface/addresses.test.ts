@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { it } from 'vitest'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { pin, section } from './pin.ts'
 
 /** Routes and parameters are declared where they are used, so this reads them from the source. */

@@ -1,11 +1,11 @@
 import { Command, type Argument, type Option } from 'commander'
 import { it, vi } from 'vitest'
-import { makeProgram } from '../../src/cli/program.ts'
+import { makeProgram } from '../../src/cli/program/index.ts'
 import { pin } from './pin.ts'
 
 // Only the action of faultline-host needs these, and they take seconds to load.
 vi.mock('../../src/cli/commands/host.ts', () => ({}))
-vi.mock('../../src/cli/sandbox/index.ts', () => ({}))
+vi.mock('../../src/node/sandbox/index.ts', () => ({}))
 vi.mock('../../src/runtime/node/index.ts', () => ({}))
 
 /** Returns a line for the command, one for each of its arguments and options, and the same for its subcommands. */

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { loadPyodide } from 'pyodide'
 import { it } from 'vitest'
-import { PYODIDE, ROOT } from '../../src/cli/system/paths.ts'
+import { PYODIDE, ROOT } from '../../src/node/system/paths.ts'
 import * as world from 'faultline/world'
 import { pin } from './pin.ts'
 

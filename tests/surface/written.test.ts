@@ -1,8 +1,8 @@
 import { openDB } from 'idb'
 import { beforeAll, it, vi } from 'vitest'
-import type { Results } from '../../src/cli/grade/results.ts'
-import { resultsCsv, resultsJson } from '../../src/cli/grade/tables.ts'
-import { textOfSetting } from '../../src/cli/packages/index-setting.ts'
+import type { Results } from '../../src/grading/results.ts'
+import { resultsCsv, resultsJson } from '../../src/grading/tables.ts'
+import { textOfSetting } from '../../src/node/packages/index-setting.ts'
 import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import type { Lesson, LessonCard } from '../../src/contract/lesson.ts'
 import { credentialOf } from '../../src/course/certify/credential.ts'
@@ -33,8 +33,8 @@ let types: Record<string, Shape>
 beforeAll(() => {
   types = shapesOfTypes({
     tables: ['src/page/stores/persist/database.ts', 'Tables'],
-    grades: ['src/cli/grade/tables.ts', 'all'],
-    attempt: ['src/cli/grade/best-attempt.ts', 'GradedAttempt'],
+    grades: ['src/grading/tables.ts', 'all'],
+    attempt: ['src/grading/best-attempt.ts', 'GradedAttempt'],
     downloaded: ['src/lab/packages/site.ts', 'Downloaded'],
     lab: ['src/contract/lab.ts', 'Lab'],
   })

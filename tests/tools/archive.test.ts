@@ -1,7 +1,7 @@
 import { unzipSync } from 'fflate'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { storedZip, type Tree } from '../../tools/sandbox/archive.ts'
-import { Compiler } from '../../src/cli/packages/compiler.ts'
+import { Compiler } from '../../src/node/packages/compiler.ts'
 import { compileTree, nativePackages } from '../../tools/sandbox/packages.ts'
 import { isDropped, withoutReadme } from '../../tools/sandbox/trim.ts'
 

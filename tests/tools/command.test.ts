@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { CACHE, ROOT } from '../../src/cli/system/paths.ts'
+import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 
 function hashOf(program: string): string {
   const { stdout, stderr } = spawnSync(

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { checkNode, projectNode } from '../../src/cli/bootstrap/node.mjs'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { checkNode, projectNode } from '../../src/node/bootstrap/node.mjs'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { playwrightCounts, summary, vitestCounts } from '../../tools/testing/counts.ts'
 import { tempFolder } from './temp.ts'
 
@@ -16,7 +16,7 @@ describe('what a machine needs', () => {
 
   it('is Python 3.9 or later, and the message says how to get or name it', () => {
     const script =
-      'import { findPython } from "./src/cli/bootstrap/python.mjs"; try { console.log(findPython()) } catch (e) { console.log(e.message) }'
+      'import { findPython } from "./src/node/bootstrap/python.mjs"; try { console.log(findPython()) } catch (e) { console.log(e.message) }'
     const run = (env: Record<string, string>) =>
       spawnSync(process.execPath, ['--input-type=module', '-e', script], { cwd: ROOT, env, encoding: 'utf8' }).stdout
     expect(run({ PATH: '' })).toMatch(/Python 3\.9 or later was not found\..*PYTHON=/s)

@@ -3,8 +3,8 @@ import path from 'node:path'
 import { unzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import type { ImageManifest } from '../../src/process/image.ts'
-import { sha256 } from '../../src/cli/system/files.ts'
-import { IMAGE, PYODIDE, ROOT } from '../../src/cli/system/paths.ts'
+import { sha256 } from '../../src/node/system/files.ts'
+import { IMAGE, PYODIDE, ROOT } from '../../src/node/system/paths.ts'
 
 /** Reads a file of the image that set-up has made. */
 const read = (name: string): Uint8Array => fs.readFileSync(path.join(IMAGE, name))

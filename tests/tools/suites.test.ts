@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { readArguments } from '../../tools/testing/arguments.ts'
 import { failuresIn } from '../../tools/testing/failures.ts'
 import { byIsolation } from '../../tools/testing/isolation.ts'

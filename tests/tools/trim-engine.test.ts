@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { IMAGE, PYODIDE } from '../../src/cli/system/paths.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { IMAGE, PYODIDE } from '../../src/node/system/paths.ts'
 import { trimEngine } from '../../tools/sandbox/trim-engine.ts'
 
 const read = (name: string): Uint8Array<ArrayBuffer> => new Uint8Array(fs.readFileSync(path.join(PYODIDE, name)))

@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { gunzipSync, strFromU8, unzipSync } from 'fflate'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { ROOT, WHEELS } from '../../src/cli/system/paths.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { ROOT, WHEELS } from '../../src/node/system/paths.ts'
 
 interface Model {
   operations: Record<string, { input?: { shape: string } }>

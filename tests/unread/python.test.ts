@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { exec } from '../process/sandbox.ts'
 
 /** The parameters in python/faultline that nothing reads, by the reason why that changes no result. */

@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { SERVER_SETTINGS } from '../../src/lab/images/server-settings.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 

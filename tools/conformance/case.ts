@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { Line } from '../parity/observation.ts'
 import { foldersIn, isNamed, KIT as OBSERVATION_KIT, textsIn, type Program } from '../parity/program.ts'
 import { defaultCompose, SYSTEMS, type System } from './systems.ts'

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { Grade } from '../../src/cli/grade/grader.ts'
+import type { Grade } from '../../src/grading/grader.ts'
 import type { Files } from '../../src/contract/files.ts'
 import { servicesIn } from '../../src/contract/folder.ts'
 import type { Verdict } from '../../src/contract/grade.ts'

@@ -1,4 +1,4 @@
-import { zipOf } from '../../src/cli/archive/zip.ts'
+import { zipOf } from '../../src/node/archive/zip.ts'
 import { textsOf } from '../../src/contract/files.ts'
 import type { LoadedLesson } from '../../src/contract/lesson.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'

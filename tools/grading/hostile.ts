@@ -1,4 +1,4 @@
-import { zipOf } from '../../src/cli/archive/zip.ts'
+import { zipOf } from '../../src/node/archive/zip.ts'
 import { LIMITS } from '../../src/contract/limits.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { Standing, Ungraded } from '../../src/cli/grade/results.ts'
+import type { Standing, Ungraded } from '../../src/grading/results.ts'
 import type { Submission } from './class.ts'
 
 /** What results.json says. */

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE, ROOT } from '../../src/cli/system/paths.ts'
+import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 
 /** The command in the sources, and the bundle that set-up makes for users. */
 const SOURCE = path.join(ROOT, 'src/cli/main.ts')

@@ -1,4 +1,4 @@
-import { pythonTokens, type Token } from '../../src/cli/grade/python-tokens.ts'
+import { pythonTokens, type Token } from '../../src/grading/python-tokens.ts'
 import type { Dice } from './dice.ts'
 
 /** Comments that a learner might write. */

@@ -7,10 +7,10 @@ export const bundleHost = (folder: string): Promise<BundledLibraries> =>
     // The command, the sandbox's process and the sandbox's thread.
     entries: {
       main: 'src/cli/host-package/main.ts',
-      child: 'src/cli/sandbox/engine.ts',
+      child: 'src/node/sandbox/engine.ts',
       worker: 'src/runtime/node/worker.ts',
     },
     // The sandbox's parts are in other places in the package.
-    instead: { 'src/cli/sandbox/places.ts': 'src/cli/host-package/places.ts' },
+    instead: { 'src/node/sandbox/places.ts': 'src/cli/host-package/places.ts' },
     target: 'node20',
   })

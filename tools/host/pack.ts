@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { npm } from '../../src/cli/bootstrap/packages.mjs'
+import { npm } from '../../src/node/bootstrap/packages.mjs'
 
 /** Packs a package's folder into a tarball, as `npm publish` would send it. */
 export function pack(folder: string, to: string): string {

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { manualFiles, relinked } from './pages.ts'
 
 /** Adds the manual to a package's folder. Call it last: only links to files that the package has are kept. */

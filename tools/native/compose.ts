@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE } from '../../src/cli/system/paths.ts'
+import { CACHE } from '../../src/node/system/paths.ts'
 
 /**
  * Compose's own parser (https://github.com/compose-spec/compose-go), which includes the Specification's schema. Go

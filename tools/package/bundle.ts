@@ -1,25 +1,25 @@
 import path from 'node:path'
 import type { Plugin } from 'vite'
 import { bundlePrograms } from '../bundle-programs.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { BundledLibraries } from '../notices/libraries.ts'
 
 /** The command, the processes and threads that it starts, and the module that a lesson's world.ts imports. */
 export const ENTRIES = {
   main: 'src/cli/main.ts',
-  child: 'src/cli/sandbox/engine.ts',
-  guest: 'src/cli/sandbox/guest.ts',
+  child: 'src/node/sandbox/engine.ts',
+  guest: 'src/node/sandbox/guest.ts',
   search: 'src/cli/search/serve.ts',
-  similar: 'src/cli/grade/similar-worker.ts',
+  similar: 'src/grading/similar-worker.ts',
   world: 'src/course/lesson/world-kit.ts',
 }
 
 /** Replaces modules that build something from the project's sources. The package contains the finished files. */
 const INSTEAD = {
-  'src/cli/system/paths.ts': 'src/cli/installed/paths.ts',
-  'src/cli/sandbox/places.ts': 'src/cli/installed/places.ts',
-  'src/cli/site/built-page.ts': 'src/cli/installed/built-page.ts',
-  'src/cli/school/database/pglite-folder.ts': 'src/cli/installed/pglite-folder.ts',
+  'src/node/system/paths.ts': 'src/cli/installed/paths.ts',
+  'src/node/sandbox/places.ts': 'src/cli/installed/places.ts',
+  'src/publish/site/built-page.ts': 'src/cli/installed/built-page.ts',
+  'src/school/database/pglite-folder.ts': 'src/cli/installed/pglite-folder.ts',
   'src/cli/browser/browser.ts': 'src/cli/installed/browser.ts',
 }
 

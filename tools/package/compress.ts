@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import zlib from 'node:zlib'
 import { CONTENTS, type Contents, type PackedFile } from '../../src/cli/installed/packed/contents.ts'
-import { listFiles, sha256, writeAtomic } from '../../src/cli/system/files.ts'
+import { listFiles, sha256, writeAtomic } from '../../src/node/system/files.ts'
 import { addSiteArchives, type Stored } from './site-archives.ts'
 
 export interface Compression {

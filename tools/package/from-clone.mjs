@@ -1,8 +1,8 @@
 // @ts-check
 import fs from 'node:fs'
 import path from 'node:path'
-import { bootstrap } from '../../src/cli/bootstrap/launch.mjs'
-import { ROOT, run } from '../../src/cli/bootstrap/run.mjs'
+import { bootstrap } from '../../src/node/bootstrap/launch.mjs'
+import { ROOT, run } from '../../src/node/bootstrap/run.mjs'
 
 /** Set while the package is built. Set-up may call `npm ci`, which runs the `prepare` script again. */
 const BUILDING = 'FAULTLINE_PREPARING'

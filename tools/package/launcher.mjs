@@ -2,7 +2,7 @@
 // @ts-check
 import { createRequire } from 'node:module'
 import path from 'node:path'
-import { fail, ROOT, run } from '../src/cli/bootstrap/run.mjs'
+import { fail, ROOT, run } from '../src/node/bootstrap/run.mjs'
 
 /**
  * The installed `faultline` command. It runs on the Node that npm has installed with it, or on the present one if that

@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { pgliteFolder } from '../../src/cli/school/database/pglite-folder.ts'
-import { sourceDigest } from '../../src/cli/versions.ts'
-import { replaceFolder } from '../../src/cli/system/files.ts'
+import { pgliteFolder } from '../../src/school/database/pglite-folder.ts'
+import { sourceDigest } from '../../src/node/versions.ts'
+import { replaceFolder } from '../../src/node/system/files.ts'
 import { copyImage, copyPages } from '../host/package.ts'
-import { CACHE, PYODIDE, ROOT } from '../../src/cli/system/paths.ts'
+import { CACHE, PYODIDE, ROOT } from '../../src/node/system/paths.ts'
 import { bundleCommand } from './bundle.ts'
 import { compressPackage, type Compression } from './compress.ts'
 import { NOTICES_FILE } from '../../src/lib/manual.ts'
@@ -17,8 +17,8 @@ export const PACKAGE = path.join(CACHE, 'faultline')
 
 /** Files of the project that the command reads, at the same paths. */
 const READ = [
-  'src/cli/bootstrap/run.mjs',
-  'src/cli/packages/best_files.py',
+  'src/node/bootstrap/run.mjs',
+  'src/node/packages/best_files.py',
   'python/requirements.lock',
   'python/requirements-pip.lock',
   'python/authoring',
@@ -28,7 +28,7 @@ const READ = [
   'sandbox-templates',
   'src/course/certify',
   'src/cli/author/view.ts',
-  'src/cli/autograder/files',
+  'src/publish/autograder/files',
   'deploy',
   'LICENSE',
 ]

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { findPython } from '../../src/cli/bootstrap/python.mjs'
-import { CACHE, LOCK } from '../../src/cli/system/paths.ts'
-import { lastError, runPip } from '../../src/cli/packages/pip.ts'
+import { findPython } from '../../src/node/bootstrap/python.mjs'
+import { CACHE, LOCK } from '../../src/node/system/paths.ts'
+import { lastError, runPip } from '../../src/node/packages/pip.ts'
 
 /**
  * CPython in a virtual environment with the same versions of all packages as the sandbox. It is made once for each set

@@ -5,7 +5,7 @@ import { faultScopeSchema, faultSpecSchema, type FaultScope, type FaultSpec } fr
 import type { Lab } from '../../src/contract/lab.ts'
 import { MS } from '../../src/lib/time.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { Program } from './program.ts'
 
 /**

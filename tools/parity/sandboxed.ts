@@ -1,4 +1,4 @@
-import { provide } from '../../src/cli/packages/provide.ts'
+import { provide } from '../../src/node/packages/provide.ts'
 import type { Packages } from '../../src/contract/lab.ts'
 import { declaredIn, TESTS } from '../../src/lab/packages/service-requirements.ts'
 import { DEFAULT_EPOCH, DEFAULT_LIMITS } from '../../src/contract/run.ts'

@@ -2,7 +2,7 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import type { FaultSpec } from '../../src/contract/faults.ts'
-import { CACHE } from '../../src/cli/system/paths.ts'
+import { CACHE } from '../../src/node/system/paths.ts'
 
 /** The real toxiproxy (https://github.com/Shopify/toxiproxy), which Go builds once into .cache/parity. */
 const MODULE = 'github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0'

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { makeProgram } from '../../src/cli/program.ts'
+import { makeProgram } from '../../src/cli/program/index.ts'
 
 /** Escapes help text for Markdown, and links the pages that it names. */
 const prose = (text: string): string =>

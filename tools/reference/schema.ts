@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { faultScopeSchema, faultSpecSchema } from '../../src/contract/faults.ts'
-import { gradingSchema } from '../../src/cli/grade/grading-yaml.ts'
-import { issuerSchema } from '../../src/cli/certify/issuer-settings.ts'
+import { gradingSchema } from '../../src/grading/grading-yaml.ts'
+import { issuerSchema } from '../../src/grading/certify/issuer-settings.ts'
 import { glossarySchema } from '../../src/course/lesson/glossary.ts'
 import {
   courseSchema,

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { commandReference } from './commands.ts'
 import { referencePage } from './page.ts'
 import { contentSchema } from './schema.ts'

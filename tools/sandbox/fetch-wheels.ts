@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { sha256File, writeAtomic } from '../../src/cli/system/files.ts'
-import { CACHE, WHEELS } from '../../src/cli/system/paths.ts'
-import type { Progress } from '../../src/cli/system/step-progress.ts'
-import { PYTHON, SOURCES, sourceOf, type LockedWheel, type Source } from '../../src/cli/packages/lock-file.ts'
-import { findPip, lastError, runPip, type Pip } from '../../src/cli/packages/pip.ts'
+import { sha256File, writeAtomic } from '../../src/node/system/files.ts'
+import { CACHE, WHEELS } from '../../src/node/system/paths.ts'
+import type { Progress } from '../../src/node/system/step-progress.ts'
+import { PYTHON, SOURCES, sourceOf, type LockedWheel, type Source } from '../../src/node/packages/lock-file.ts'
+import { findPip, lastError, runPip, type Pip } from '../../src/node/packages/pip.ts'
 
 /**
  * The number of wheels per call of pip. pip keeps the files of a finished call, so a stopped set-up loses at most one

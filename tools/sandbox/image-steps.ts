@@ -3,12 +3,19 @@ import path from 'node:path'
 import { unzipSync } from 'fflate'
 import { PACKS } from '../../src/contract/packs.ts'
 import { RARE_ARCHIVES } from '../../src/process/image.ts'
-import { hashFolder, listFiles, megabytes, replaceFolder, sha256File, writeAtomic } from '../../src/cli/system/files.ts'
-import { CACHE, IMAGE, LOCK, PYODIDE, ROOT } from '../../src/cli/system/paths.ts'
+import {
+  hashFolder,
+  listFiles,
+  megabytes,
+  replaceFolder,
+  sha256File,
+  writeAtomic,
+} from '../../src/node/system/files.ts'
+import { CACHE, IMAGE, LOCK, PYODIDE, ROOT } from '../../src/node/system/paths.ts'
 import type { Step } from '../steps.ts'
 import { storedZip, type Tree } from './archive.ts'
 import { fetchWheels, wheelPath } from './fetch-wheels.ts'
-import { readLock } from '../../src/cli/packages/lock-file.ts'
+import { readLock } from '../../src/node/packages/lock-file.ts'
 import { GRPC_FOLDERS, isGrpcWheel } from './grpc-step.ts'
 import { pyodideVersions } from './manifest.ts'
 import { MOUNTS } from './mounts.ts'
@@ -27,7 +34,7 @@ export const compilerVersion = (): string =>
   JSON.stringify([
     pyodideVersions(),
     MOUNTS,
-    ...['../../src/cli/packages/compiler.ts', 'packages.ts', 'trim.ts', 'archive.ts', 'rare.ts', 'aws-data.ts'].map(
+    ...['../../src/node/packages/compiler.ts', 'packages.ts', 'trim.ts', 'archive.ts', 'rare.ts', 'aws-data.ts'].map(
       (name) => sha256File(path.join(TOOLS, name)),
     ),
   ])

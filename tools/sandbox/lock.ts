@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { writeAtomic } from '../../src/cli/system/files.ts'
-import { CACHE, LOCK, ROOT } from '../../src/cli/system/paths.ts'
-import { formatLock, PYTHON, SOURCES, type LockedWheel, type Source } from '../../src/cli/packages/lock-file.ts'
-import { findPip, lastError, runPip, type Pip } from '../../src/cli/packages/pip.ts'
+import { writeAtomic } from '../../src/node/system/files.ts'
+import { CACHE, LOCK, ROOT } from '../../src/node/system/paths.ts'
+import { formatLock, PYTHON, SOURCES, type LockedWheel, type Source } from '../../src/node/packages/lock-file.ts'
+import { findPip, lastError, runPip, type Pip } from '../../src/node/packages/pip.ts'
 
 /**
  * For maintainers: resolves python/requirements.in into python/requirements.lock. Versions are resolved over all kinds

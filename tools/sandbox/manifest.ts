@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { MORE_FILE, optionalPath, LAZY_ARCHIVES, type ImageFile, type ImageManifest } from '../../src/process/image.ts'
-import { listFiles, sha256, writeAtomic } from '../../src/cli/system/files.ts'
-import { IMAGE, PYODIDE } from '../../src/cli/system/paths.ts'
-import type { LockedWheel } from '../../src/cli/packages/lock-file.ts'
+import { listFiles, sha256, writeAtomic } from '../../src/node/system/files.ts'
+import { IMAGE, PYODIDE } from '../../src/node/system/paths.ts'
+import type { LockedWheel } from '../../src/node/packages/lock-file.ts'
 
 const FORMAT = 2
 /** The folder of the files that only some labs need. Each set-up step that makes some has a subfolder. */

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { RUNTIME_MODULE, RUNTIME_WASM } from '../../src/process/inference/module.ts'
-import { writeAtomic } from '../../src/cli/system/files.ts'
-import { fetchNpmPackage } from '../../src/cli/system/npm-package.ts'
+import { writeAtomic } from '../../src/node/system/files.ts'
+import { fetchNpmPackage } from '../../src/node/system/npm-package.ts'
 import type { Step } from '../steps.ts'
 import { OPTIONAL } from './manifest.ts'
 

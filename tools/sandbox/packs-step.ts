@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { unzipSync } from 'fflate'
-import { archiveOf } from '../../src/cli/packages/archive.ts'
-import { sha256File, writeAtomic } from '../../src/cli/system/files.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { archiveOf } from '../../src/node/packages/archive.ts'
+import { sha256File, writeAtomic } from '../../src/node/system/files.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { PACKS, type Pack } from '../../src/contract/packs.ts'
 import { filesOf } from '../../src/lab/packages/wheel.ts'
 import { PACKAGES_ROOT, packFile } from '../../src/process/image.ts'
@@ -25,7 +25,7 @@ export const librariesOf = (pack: Pack): [string, Uint8Array<ArrayBuffer>][] =>
 
 /** Makes an archive of each pack, with the files of its wheel and their bytecode. */
 export function packsStep(): Step {
-  const own = ['tools/sandbox/packs-step.ts', 'src/cli/packages/compiler.ts']
+  const own = ['tools/sandbox/packs-step.ts', 'src/node/packages/compiler.ts']
   const archivePath = ({ name }: Pack): string => path.join(OPTIONAL, packFile(name))
   return {
     name: 'NumPy and other packs',

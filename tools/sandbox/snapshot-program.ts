@@ -8,8 +8,8 @@ import { fingerprint, makeExtension, readExtension } from '../../src/process/sna
 import { installPlatform } from '../../src/process/virtual-clocks.ts'
 import { MachinePool } from '../../src/process/pool.ts'
 import { makeSnapshot } from '../../src/process/make-snapshot.ts'
-import { writeAtomic } from '../../src/cli/system/files.ts'
-import { IMAGE } from '../../src/cli/system/paths.ts'
+import { writeAtomic } from '../../src/node/system/files.ts'
+import { IMAGE } from '../../src/node/system/paths.ts'
 
 /**
  * Writes the snapshot, and the additional pages for programs that need more, to the files named on the command line. It

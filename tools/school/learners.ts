@@ -1,8 +1,8 @@
 import { pino } from 'pino'
-import { signIn } from '../../src/cli/school/accounts/sessions.ts'
-import { enrol } from '../../src/cli/school/classes/invitations.ts'
-import { migrate } from '../../src/cli/school/database/migrate.ts'
-import { openDatabase, type DatabasePlace } from '../../src/cli/school/database/open.ts'
+import { signIn } from '../../src/school/accounts/sessions.ts'
+import { enrol } from '../../src/school/classes/invitations.ts'
+import { migrate } from '../../src/school/database/migrate.ts'
+import { openDatabase, type DatabasePlace } from '../../src/school/database/open.ts'
 
 export interface MadeUpClass {
   id: string

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import type { Job } from './jobs.ts'
 
 /** The seconds that each job took. They are committed, so that all machines divide the jobs in the same way. */

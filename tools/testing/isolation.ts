@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { importsIn, reachable } from '../../src/cli/system/imports.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { importsIn, reachable } from '../../src/node/system/imports.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 
 /** The virtual platform replaces the clocks of its whole process, once and for good. */
 const PLATFORM = 'src/process/virtual-clocks.ts'

@@ -2,8 +2,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { PositionEncoding, Workspace, type Diagnostic } from '@astral-sh/ruff-wasm-nodejs'
 import { parse } from 'smol-toml'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 
 /** Runs Ruff on the Python files in python/, with the rules of its pyproject.toml. */
 export const FOLDER = path.join(ROOT, 'python')

@@ -1,6 +1,6 @@
 import path from 'node:path'
-import { listFiles } from '../../src/cli/system/files.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { listFiles } from '../../src/node/system/files.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { QUICK, SUITES, type Suite } from './suites.ts'
 
 /** Lists the test files, and where each one runs. */

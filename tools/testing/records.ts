@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { CACHE } from '../../src/cli/installed/home.ts'
-import { writeAtomic } from '../../src/cli/system/files.ts'
+import { writeAtomic } from '../../src/node/system/files.ts'
 import type { Counts } from './counts.ts'
 import { fileNameOf, type Job } from './jobs.ts'
 

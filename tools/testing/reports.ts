@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 
 /** The parts of the runners' reports that are used here. */
 export interface Report {

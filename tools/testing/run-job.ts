@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE, ROOT } from '../../src/cli/system/paths.ts'
+import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { add, oneCheck, playwrightCounts, vitestCounts, type Counts } from './counts.ts'
 import { entry, failuresIn, LINES } from './failures.ts'
 import { batchPattern, fileNameOf, type Job } from './jobs.ts'

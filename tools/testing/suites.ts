@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { numberedBatches, walkBatches } from './batches.ts'
 
 /**
@@ -63,11 +63,7 @@ export const SUITES: Suite[] = [
   },
   {
     name: 'exams',
-    files: [
-      'tests/lessons/exams.test.ts',
-      'tests/cli/grade/sitting.test.ts',
-      'tests/cli/grade/sitting-editions.test.ts',
-    ],
+    files: ['tests/lessons/exams.test.ts', 'tests/grading/sitting.test.ts', 'tests/grading/sitting-editions.test.ts'],
   },
   { name: 'exercises', files: ['tests/lessons/exercises.test.ts', 'tests/lessons/figures.test.ts'] },
   { name: 'parsers', files: ['tests/parsers/thorough.test.ts'] },
@@ -97,7 +93,7 @@ export const SUITES: Suite[] = [
   },
   {
     name: 'basics',
-    files: ['shell/real-shells', 'lab/export', 'kernel/determinism', 'cli/grade/platforms/sample'].map(
+    files: ['shell/real-shells', 'lab/export', 'kernel/determinism', 'grading/platforms/sample'].map(
       (name) => `tests/${name}.test.ts`,
     ),
   },
@@ -125,7 +121,7 @@ export const SUITES: Suite[] = [
   { name: 'project-files', files: ['tests/cli/files.test.ts'] },
   {
     name: 'project-packages',
-    files: ['tests/cli/packages.test.ts', 'tests/cli/index-setting.test.ts', 'tests/tools/packages-plugin.test.ts'],
+    files: ['tests/cli/packages.test.ts', 'tests/node/index-setting.test.ts', 'tests/tools/packages-plugin.test.ts'],
   },
   { name: 'pinned-versions', files: ['tests/cli/pinned-versions.test.ts'] },
   { name: 'gunicorn', files: ['tests/cli/launchers/gunicorn.test.ts'] },
@@ -148,25 +144,25 @@ export const SUITES: Suite[] = [
   { name: 'container-lessons', files: ['tests/runtime/webcontainer/lessons.test.ts'] },
   {
     name: 'course-commands',
-    files: ['author', 'import', 'grade/isolation', 'grade/certify', 'grade/grader'].map(
-      (name) => `tests/cli/${name}.test.ts`,
+    files: ['cli/author', 'cli/import', 'grading/isolation', 'grading/certify', 'grading/grader'].map(
+      (name) => `tests/${name}.test.ts`,
     ),
   },
   { name: 'chosen-lessons', files: ['tests/cli/chosen-lessons.test.ts'] },
   {
     name: 'school-operations',
-    files: ['serve', 'backup', 'operations'].map((name) => `tests/cli/school/${name}.test.ts`),
+    files: ['serve', 'backup', 'operations'].map((name) => `tests/school/${name}.test.ts`),
   },
   {
     name: 'school',
     files: ['submissions', 'badges', 'exams', 'teaching', 'lti', 'learner-*'].map(
-      (name) => `tests/cli/school/${name}.test.ts`,
+      (name) => `tests/school/${name}.test.ts`,
     ),
   },
-  { name: 'revocation', files: ['tests/cli/certify/revocation.test.ts'] },
-  { name: 'class', files: ['tests/cli/grade/class.test.ts', 'tests/cli/grade/shards.test.ts'] },
-  { name: 'class-platforms', files: ['tests/cli/grade/platforms/thorough.test.ts'] },
-  { name: 'autograders', files: ['tests/cli/autograder/platforms.test.ts'] },
+  { name: 'revocation', files: ['tests/grading/certify/revocation.test.ts'] },
+  { name: 'class', files: ['tests/grading/class.test.ts', 'tests/grading/shards.test.ts'] },
+  { name: 'class-platforms', files: ['tests/grading/platforms/thorough.test.ts'] },
+  { name: 'autograders', files: ['tests/publish/autograder/platforms.test.ts'] },
   { name: 'hostile', files: ['tests/cli/hostile.test.ts', 'tests/runtime/node.test.ts'] },
   { name: 'swarms', files: ['tests/cli/swarm*.test.ts', 'tests/runtime/swarm.test.ts'] },
   {

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { Plugin } from 'vite'
-import { NO_COURSE } from '../../src/page/app/any-course/course.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { NO_COURSE } from '../../src/course/lesson/course-in-page.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 
 /**
  * Replaces `lessons` and `lessonPackages`: the page reads its course from its index.html, so that it can be built

@@ -1,8 +1,8 @@
 import path from 'node:path'
 import type { Plugin } from 'vite'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
-import { LAUNCHER_SCRIPT } from '../../src/cli/lms/launcher.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { LAUNCHER_SCRIPT } from '../../src/publish/lms/launcher.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { BundledLibraries } from '../notices/libraries.ts'
 import { noticesText } from '../notices/notice.ts'
 

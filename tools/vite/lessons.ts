@@ -9,8 +9,8 @@ import type { CourseText } from '../../src/course/lesson/course-text.ts'
 import { servedFiles } from '../../src/course/lesson/earlier-editions.ts'
 import type { LessonOnDisk } from '../../src/course/lesson/load.ts'
 import { cardOf, jsonModule, lessonModule } from '../../src/course/lesson/page-modules.ts'
-import { withLook } from '../../src/cli/site/branding.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { withLook } from '../../src/publish/site/branding.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { own } from './own.ts'
 
 /**
@@ -103,7 +103,7 @@ async function courseText(root: string, all: LessonOnDisk[]): Promise<CourseText
 }
 
 async function versionsOf(root: string, all: LessonOnDisk[]): Promise<SiteVersions> {
-  const { siteVersions } = await own<typeof import('../../src/cli/editions/course.ts')>('cli/editions/course.ts')
+  const { siteVersions } = await own<typeof import('../../src/grading/editions/course.ts')>('cli/editions/course.ts')
   return siteVersions(
     root,
     all.filter(({ problems }) => problems.length === 0).map(({ lesson }) => lesson),

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { Plugin } from 'vite'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { manualFiles } from '../manual/pages.ts'
 import { renderManual } from '../manual/render.ts'
 

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { Plugin } from 'vite'
-import { sha256 } from '../../src/cli/system/files.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { sha256 } from '../../src/node/system/files.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 
 /** Makes `service-worker.js`, which stores the page with all lessons (src/page/app/offline/worker.ts). */

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 
 /**
  * Loads a module of src/ by its address, so that Node itself runs it. It can then find files beside its own, which is

@@ -3,7 +3,7 @@ import type { Plugin } from 'vite'
 import type { Packages } from '../../src/contract/lab.ts'
 import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import type { SitePackage } from '../../src/lab/packages/site.ts'
-import { ROOT } from '../../src/cli/system/paths.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { readLessons } from './lessons.ts'
 import { own } from './own.ts'
 
@@ -43,7 +43,7 @@ export function lessonPackages(root = ROOT): Plugin {
 }
 
 async function packagesOf(root: string): Promise<{ list: SitePackage[]; packages: Packages }> {
-  const { packagesOfCourse } = await own<typeof import('../../src/cli/packages/course-packages.ts')>(
+  const { packagesOfCourse } = await own<typeof import('../../src/node/packages/course-packages.ts')>(
     'cli/packages/course-packages.ts',
   )
   return packagesOfCourse(await readLessons(root))
@@ -62,13 +62,13 @@ export function projectPackages(): Plugin {
     async load(id) {
       if (id !== `\0${EXTRAS}`) return null
       const { packagesHere } =
-        await own<typeof import('../../src/cli/packages/preinstalled.ts')>('cli/packages/preinstalled.ts')
+        await own<typeof import('../../src/node/packages/preinstalled.ts')>('cli/packages/preinstalled.ts')
       const extras = [...(await packagesHere()).values()].map(({ name, requires }) => [name, requires])
       return `export default ${JSON.stringify(Object.fromEntries(extras))}`
     },
     configureServer(server) {
       server.middlewares.use(`/${INDEX_SETTING}`, (_request, response, next) => {
-        own<typeof import('../../src/cli/packages/index-setting.ts')>('cli/packages/index-setting.ts')
+        own<typeof import('../../src/node/packages/index-setting.ts')>('cli/packages/index-setting.ts')
           .then(async ({ indexSetting, textOfSetting }) => response.end(textOfSetting(await indexSetting())))
           .catch(next)
       })

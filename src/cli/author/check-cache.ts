@@ -1,8 +1,8 @@
 import type { CheckRequest, CheckResult } from '../../contract/grade.ts'
 import { verdictOf } from '../../checks/grade/verdict.ts'
-import { sha256 } from '../system/files.ts'
-import { nameOf } from '../check/results.ts'
-import { logKey, runChecks, type Checked, type RunChecks } from '../check/run-checks.ts'
+import { sha256 } from '../../node/system/files.ts'
+import { nameOf } from '../../authoring/results.ts'
+import { logKey, runChecks, type Checked, type RunChecks } from '../../authoring/run-checks.ts'
 import { testsIn } from './tests-in.ts'
 
 const IS_TESTS = /(^|\/)(test_[^/]*|[^/]*_test)\.py$/

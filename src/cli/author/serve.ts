@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import path from 'node:path'
-import { contentType } from '../site/static-file.ts'
+import { contentType } from '../../publish/site/static-file.ts'
 import { isOwnHostName } from '../../runtime/host/access-control.ts'
-import type { SiteCourse } from '../site/course.ts'
-import { pageFiles } from '../site/page.ts'
+import type { SiteCourse } from '../../publish/site/course.ts'
+import { pageFiles } from '../../publish/site/page.ts'
 import { authorPage } from './page.ts'
 import type { AuthorState } from './state.ts'
 

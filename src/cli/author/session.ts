@@ -2,20 +2,22 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { loadLesson, loadWorld, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { messageOf } from '../../lib/error-message.ts'
-import { checkLesson, type LessonReport } from '../check/check-lesson.ts'
-import type { RunChecks } from '../check/run-checks.ts'
-import type { Workers } from '../check/workers.ts'
-import { problemText, UsageError } from '../errors.ts'
-import type { LessonPlace } from '../find-lessons.ts'
-import { siteCourse, type SiteCourse } from '../site/course.ts'
+import { checkLesson, type LessonReport } from '../../authoring/check-lesson.ts'
+import type { RunChecks } from '../../authoring/run-checks.ts'
+import type { SandboxPool } from '../../node/sandbox/pool.ts'
+import { problemText } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import type { LessonPlace } from '../../node/find-lessons.ts'
+import { siteCourse, type SiteCourse } from '../../publish/site/course.ts'
 import { CheckMemory } from './check-cache.ts'
 import { withReport, withVariant, type AuthorState } from './state.ts'
+import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
 
 /** A lesson while its author writes it. Each change is read and shown, and runs the checks that it can affect. */
 export class AuthorSession {
   readonly #dir: string
   readonly #chosenBy: string | undefined
-  readonly #workers: Workers
+  readonly #pool: SandboxPool
   readonly #tell: (state: AuthorState) => void
   readonly #memory = new CheckMemory()
   #pass = 0
@@ -33,10 +35,10 @@ export class AuthorSession {
   /** The course as the page shows it. A lesson with mistakes keeps its last valid version. */
   course: SiteCourse | null = null
 
-  constructor({ folder, chosenBy }: LessonPlace, workers: Workers, tell: (state: AuthorState) => void) {
+  constructor({ folder, chosenBy }: LessonPlace, pool: SandboxPool, tell: (state: AuthorState) => void) {
     this.#dir = folder
     this.#chosenBy = chosenBy
-    this.#workers = workers
+    this.#pool = pool
     this.#tell = tell
   }
 
@@ -66,7 +68,8 @@ export class AuthorSession {
       const world = loaded.problems.length > 0 ? null : await loadWorld(this.#dir)
       const run: RunChecks = (...asked) =>
         isCurrent() ? this.#memory.run(...asked) : Promise.reject(new Error('the lesson has changed'))
-      const report = await checkLesson(this.#dir, loaded, world, { run }, this.#workers, (variant) =>
+      const host = lessonHostOnDisk({ folder: this.#dir, chosenBy: this.#chosenBy }, world, this.#pool)
+      const report = await checkLesson(host, loaded, { run }, (variant) =>
         set({ ...withVariant(this.state, variant), ran: this.#memory.ran - before }),
       )
       set({ ...withReport(this.state, report), ran: this.#memory.ran - before })

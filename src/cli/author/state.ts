@@ -1,6 +1,7 @@
-import type { LessonReport, VariantReport } from '../check/check-lesson.ts'
-import { learnerReads, type Read } from '../check/learner-feedback.ts'
-import { nameOf } from '../check/results.ts'
+import type { LessonReport } from '../../authoring/check-lesson.ts'
+import type { VariantReport } from '../../authoring/variant-report.ts'
+import { learnerReads, type Read } from '../../authoring/learner-feedback.ts'
+import { nameOf } from '../../authoring/results.ts'
 
 /** The content of the author's page. It is sent as a whole after each change. */
 export interface AuthorState {

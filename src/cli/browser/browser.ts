@@ -3,7 +3,7 @@ import * as z from 'zod/mini'
 import { CHROMIUM_FLAGS, findChromium } from './chromium.ts'
 import { findFirefox } from './firefox.ts'
 import { labEventSchema } from '../../contract/events.ts'
-import { UsageError } from '../errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
 import type { Play, Played } from './page.ts'
 import { serveSandbox } from './site.ts'
 

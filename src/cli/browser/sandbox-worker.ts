@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { build, type Plugin, type Rolldown } from 'vite'
-import { ROOT } from '../system/paths.ts'
+import { ROOT } from '../../node/system/paths.ts'
 
 /**
  * Builds the sandbox's worker as a single classic script. In a frame with an opaque origin, a module worker cannot be

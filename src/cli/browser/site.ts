@@ -2,9 +2,9 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { serve } from '../site/serve.ts'
+import { serve } from '../../publish/site/serve.ts'
 import { bundleWorker } from './sandbox-worker.ts'
-import { IMAGE } from '../sandbox/places.ts'
+import { IMAGE } from '../../node/sandbox/places.ts'
 
 /**
  * Serves a site that contains only the page's sandbox, built from these sources, and the script that replays runs in

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
  * The locations of the sandbox's parts when the command runs from its bundle (made by tools/command.ts during set-up).
  * The bundle also contains the sandbox's program.
  */
-export { COMPILED, IMAGE, KEPT, LOCATING, PACKAGES } from '../sandbox/places.ts'
+export { COMPILED, IMAGE, KEPT, LOCATING, PACKAGES } from '../../node/sandbox/places.ts'
 
 const BUNDLE = new URL('../../../.cache/command/', import.meta.url)
 

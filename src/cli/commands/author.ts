@@ -3,18 +3,20 @@ import path from 'node:path'
 import { isFile } from '../../course/lesson/disk.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
-import { serve } from '../site/serve.ts'
+import { serve } from '../../publish/site/serve.ts'
 import { AuthorServer } from '../author/serve.ts'
 import { AuthorSession } from '../author/session.ts'
 import type { AuthorState } from '../author/state.ts'
-import { Workers } from '../check/workers.ts'
-import { OK, UsageError } from '../errors.ts'
-import { didYouMean, findLesson } from '../find-lessons.ts'
-import { untilInterrupted } from '../interrupt.ts'
+import { SandboxPool } from '../../node/sandbox/pool.ts'
+import { OK } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { didYouMean, findLesson } from '../../node/find-lessons.ts'
+import { untilInterrupted } from '../../node/interrupt.ts'
 import { openInBrowser } from '../open/browser.ts'
-import { dim, indent, mark, plain, say, strong } from '../print.ts'
-import { pageForAnyCourse } from '../site/built-page.ts'
-import { watchFolder } from '../watch.ts'
+import { dim, mark, say, strong } from '../output/print.ts'
+import { indent, plain } from '../../lib/terminal-text.ts'
+import { pageForAnyCourse } from '../../publish/site/built-page.ts'
+import { watchFolder } from '../../node/watch.ts'
 
 export interface AuthorCommand {
   port: number
@@ -36,8 +38,8 @@ export async function authorCommand(given: string, { port, browser, jobs }: Auth
     )
   const dir = place.folder
   const { page, image } = await pageForAnyCourse()
-  const workers = new Workers(jobs ?? Math.min(MAX_JOBS, availableParallelism()))
-  const session = new AuthorSession(place, workers, (state) => {
+  const pool = new SandboxPool(jobs ?? Math.min(MAX_JOBS, availableParallelism()))
+  const session = new AuthorSession(place, pool, (state) => {
     server.show(state, session.course)
     if (!state.isChecking) sayState(state)
   })
@@ -55,7 +57,7 @@ export async function authorCommand(given: string, { port, browser, jobs }: Auth
   change()
   await untilInterrupted()
   stop()
-  workers.dispose()
+  pool.dispose()
   server.close()
   await running.close()
   return OK

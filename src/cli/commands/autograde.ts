@@ -1,11 +1,12 @@
 import path from 'node:path'
 import { loadLesson } from '../../course/lesson/load.ts'
-import { reportToGitHub } from '../autograder/github.ts'
-import { gradeOne } from '../autograder/grade-one.ts'
-import { reportToGradescope, seedOfSubmitter } from '../autograder/gradescope.ts'
-import { lessonPath, readManifest, type Manifest } from '../autograder/manifest.ts'
-import type { Outcome } from '../autograder/outcome.ts'
-import { fetchPackages } from '../autograder/python-packages.ts'
+import { reportToGitHub } from '../../publish/autograder/github.ts'
+import { gradeOne } from '../../publish/autograder/grade-one.ts'
+import { reportToGradescope, seedOfSubmitter } from '../../publish/autograder/gradescope.ts'
+import { lessonPath, readManifest, type Manifest } from '../../publish/autograder/manifest.ts'
+import type { Outcome } from '../../publish/autograder/outcome.ts'
+import { fetchPackages } from '../../publish/autograder/python-packages.ts'
+import { say } from '../output/print.ts'
 
 /** `faultline autograde AUTOGRADER SUBMISSION`: grades one submission, and reports as the platform expects. */
 export async function autogradeCommand(autograder: string, given: string): Promise<number> {
@@ -13,8 +14,8 @@ export async function autogradeCommand(autograder: string, given: string): Promi
   const submission = path.resolve(given)
   const outcome = await outcomeFor(autograder, manifest, submission)
   return manifest.platform === 'gradescope'
-    ? reportToGradescope(outcome, manifest, path.dirname(submission))
-    : reportToGitHub(outcome, manifest, submission, path.resolve(autograder, lessonPath(manifest)))
+    ? reportToGradescope(outcome, manifest, path.dirname(submission), say)
+    : reportToGitHub(outcome, manifest, submission, path.resolve(autograder, lessonPath(manifest)), say)
 }
 
 const NO_SEED = "Your instructor's list of seeds has neither your email address nor your name."

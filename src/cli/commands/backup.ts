@@ -1,12 +1,13 @@
 import fs from 'node:fs'
-import { OK, UsageError } from '../errors.ts'
-import { restoreBackup } from '../school/backup/restore.ts'
-import { writeBackup } from '../school/backup/write.ts'
-import type { Database } from '../school/database/database.ts'
-import { openDatabase, type DatabasePlace } from '../school/database/open.ts'
-import { databaseUrl, embeddedIn, lockDataFolder } from '../school/ops/data-folder.ts'
-import { createLog } from '../school/ops/log.ts'
-import { openQueue } from '../school/queue.ts'
+import { OK } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { restoreBackup } from '../../school/backup/restore.ts'
+import { writeBackup } from '../../school/backup/write.ts'
+import type { Database } from '../../school/database/database.ts'
+import { openDatabase, type DatabasePlace } from '../../school/database/open.ts'
+import { databaseUrl, embeddedIn, lockDataFolder } from '../../school/ops/data-folder.ts'
+import { createLog } from '../../school/ops/log.ts'
+import { openQueue } from '../../school/queue.ts'
 
 export interface BackupCommand {
   data?: string

@@ -1,23 +1,26 @@
 import path from 'node:path'
 import { plural } from '../../lib/plural.ts'
-import { sha256 } from '../system/files.ts'
+import { sha256 } from '../../node/system/files.ts'
 import { loadLessons } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
-import { courseTitleOf, type Achievement } from '../certify/achievements.ts'
-import { earnedBy, learnersIn, missingFor, type Learner } from '../certify/awards.ts'
-import { decide, type Candidate, type Decision } from '../certify/decision.ts'
-import { finishedBy, offeredIn, type Offered } from '../certify/editions.ts'
-import { historiesOf } from '../certify/history.ts'
-import { issue, writeBadge } from '../certify/issue.ts'
-import { IssuerFolder } from '../certify/issuer-folder.ts'
-import { holderName, nameKey } from '../certify/names.ts'
-import { laterText, nearMisses, notSigned, unnamedText } from '../certify/outcome-text.ts'
-import { askPassphrase } from '../certify/passphrase.ts'
-import { shortId, type Issued } from '../certify/register.ts'
-import { readResults } from '../certify/results-file.ts'
-import { FAILED, OK, UsageError } from '../errors.ts'
-import { openCourse } from '../find-lessons.ts'
-import { plain, say, sayOnce } from '../print.ts'
+import { courseTitleOf, type Achievement } from '../../grading/certify/achievements.ts'
+import { earnedBy, learnersIn, missingFor, type Learner } from '../../grading/certify/awards.ts'
+import { decide, type Candidate, type Decision } from '../../grading/certify/decision.ts'
+import { finishedBy, offeredIn, type Offered } from '../../grading/certify/editions.ts'
+import { historiesOf } from '../../grading/certify/history.ts'
+import { issue, writeBadge } from '../../grading/certify/issue.ts'
+import { IssuerFolder } from '../../grading/certify/issuer-folder.ts'
+import { holderName, nameKey } from '../../grading/certify/names.ts'
+import { laterText, nearMisses, notSigned, unnamedText } from '../../grading/certify/outcome-text.ts'
+import { askPassphrase } from '../../grading/certify/passphrase.ts'
+import { shortId, type Issued } from '../../grading/certify/register.ts'
+import { readResults } from '../../grading/certify/results-file.ts'
+import { FAILED, OK } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { openCourse } from '../../node/find-lessons.ts'
+import { say } from '../output/print.ts'
+import { plain } from '../../lib/terminal-text.ts'
+import { warnOnce } from '../../node/warnings.ts'
 
 export interface CertifyCommand {
   issuer: string
@@ -85,7 +88,7 @@ export async function certifyCommand(folder: string, options: CertifyCommand): P
     planned.some((one) => one.learner === learner && one.candidate.achievement.id === id)
   for (const line of nearMisses(learners, achievements, options.pass, ungraded, hasBadge)) say(plain(line))
   if (planned.length + unnamed.length === 0) say('Nobody has earned a badge yet: it takes every lesson of a part.')
-  if (unnamed.length > 0) sayOnce(plain(unnamedText(unnamed)))
+  if (unnamed.length > 0) warnOnce(plain(unnamedText(unnamed)))
   return unnamed.length > 0 || planned.some(({ decision }) => decision.action === 'misnamed') ? FAILED : OK
 }
 
@@ -108,7 +111,7 @@ async function readAchievements(
   }
   const unknown = [...new Set(graded)].filter((id) => !lessons.some((lesson) => lesson.id === id))
   if (unknown.length > 0) {
-    sayOnce(
+    warnOnce(
       plain(
         `The course in ${course} has no lesson ${unknown.join(', ')}, ` + `so these results earn nothing. ${wayOut}`,
       ),
@@ -128,7 +131,7 @@ async function readAchievements(
 function emailOf({ learner, person }: Learner): string | undefined {
   const email = person?.email?.trim().toLowerCase() || undefined
   if (email === undefined || /^[^\s@]+@[^\s@]+$/.test(email)) return email
-  sayOnce(
+  warnOnce(
     plain(
       `${learner}: "${email}" is not an email address, so their badges get none. Correct it, ` + 'and grade again.',
     ),

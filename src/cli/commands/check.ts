@@ -6,17 +6,25 @@ import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
 import { PREFIX } from '../../course/lesson/names.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
-import { checkLesson, type CheckOptions, type LessonReport, type VariantReport } from '../check/check-lesson.ts'
-import { lessonsIn } from '../check/lessons-in.ts'
-import { sayReads, variantReporter } from '../check/print-variants.ts'
-import { resultCache, trimCache } from '../check/result-cache.ts'
-import { Workers } from '../check/workers.ts'
-import { BROKEN, FAILED, OK, problemText, UsageError } from '../errors.ts'
-import type { LessonPlace } from '../find-lessons.ts'
-import { dim, indent, mark, plain, say, sayJson, seconds, strong } from '../print.ts'
-import { CACHE } from '../system/paths.ts'
-import { checkingVersion } from '../versions.ts'
-import { onInterrupt } from '../interrupt.ts'
+import { checkLesson, type CheckOptions, type LessonReport } from '../../authoring/check-lesson.ts'
+import type { VariantReport } from '../../authoring/variant-report.ts'
+import { lessonsIn } from '../../node/lessons-in.ts'
+import { sayReads, variantReporter } from '../output/variants.ts'
+import { resultCache, trimCache } from '../../node/authoring/result-cache.ts'
+import { SandboxPool } from '../../node/sandbox/pool.ts'
+import { BROKEN, FAILED, OK, problemText } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import type { LessonPlace } from '../../node/find-lessons.ts'
+import { dim, mark, say, sayJson, seconds, strong } from '../output/print.ts'
+import { indent, plain } from '../../lib/terminal-text.ts'
+import { CACHE } from '../../node/system/paths.ts'
+import { checkingVersion } from '../../node/versions.ts'
+import { onInterrupt } from '../../node/interrupt.ts'
+import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
+import { isSitting } from '../../course/sitting/plan.ts'
+import { archiveEditions } from '../../grading/editions/course.ts'
+import { archiveNote } from '../../grading/editions/archive-note.ts'
+import { warnOnce } from '../../node/warnings.ts'
 
 export interface CheckCommand extends CheckOptions {
   json?: boolean
@@ -36,17 +44,17 @@ const RESULTS = path.join(CACHE, 'checks')
 export async function checkCommand(paths: string[], options: CheckCommand): Promise<number> {
   if (options.fix && options.only !== undefined) throw new UsageError('--fix needs to see every check: leave out -k.')
   const places = (paths.length > 0 ? paths : ['lessons']).flatMap(lessonsIn)
-  const workers = new Workers(
+  const pool = new SandboxPool(
     options.jobs ?? Math.min(MAX_JOBS, availableParallelism()),
     undefined,
     options.sandboxMemory,
   )
-  const release = onInterrupt(() => workers.dispose())
+  const release = onInterrupt(() => pool.dispose())
   const started = performance.now()
   const results = resultCache(RESULTS, await checkingVersion(), { reuse: options.cache !== false })
-  const reports = await checkAll(places, { ...options, results }, workers).finally(() => {
+  const reports = await checkAll(places, { ...options, results }, pool).finally(() => {
     release()
-    workers.dispose()
+    pool.dispose()
     trimCache(RESULTS)
   })
   const ok = reports.every((report) => report.ok)
@@ -62,14 +70,14 @@ const isBroken = (report: LessonReport): boolean =>
 type InTurn = (print: () => void) => void
 
 /** Each sandbox has a lesson of its own, and one more lesson waits for the first sandbox that is free. */
-async function checkAll(places: LessonPlace[], options: CheckCommand, workers: Workers): Promise<LessonReport[]> {
+async function checkAll(places: LessonPlace[], options: CheckCommand, pool: SandboxPool): Promise<LessonReport[]> {
   let reports = Promise.resolve<LessonReport[]>([])
   const unfinished = new Set<Promise<LessonReport>>()
   for (const place of places) {
     const before = reports
     // After an error that ends the command, this lesson's turn never comes.
     let printed: Promise<unknown> = before.catch(() => new Promise(() => {}))
-    const report = checkOne(place, options, workers, (print) => {
+    const report = checkOne(place, options, pool, (print) => {
       if (!options.json) printed = printed.then(print)
     })
     reports = before.then((earlier) => report.then((one) => printed.then(() => [...earlier, one])))
@@ -80,17 +88,18 @@ async function checkAll(places: LessonPlace[], options: CheckCommand, workers: W
       () => unfinished.delete(report),
       () => {},
     )
-    if (unfinished.size > workers.count) await Promise.race([reports, ...unfinished]).catch(() => reports)
+    if (unfinished.size > pool.count) await Promise.race([reports, ...unfinished]).catch(() => reports)
   }
   return reports
 }
 
 async function checkOne(
-  { folder: dir, chosenBy }: LessonPlace,
+  place: LessonPlace,
   asked: CheckCommand,
-  workers: Workers,
+  pool: SandboxPool,
   inTurn: InTurn,
 ): Promise<LessonReport> {
+  const { folder: dir, chosenBy } = place
   const loaded = await loadLesson(dir, chosenBy)
   // [D10] For a sitting, --fix writes only into the archive of the user's course.
   const isReadOnly = (chosenBy !== undefined || isInstalled(dir)) && !loaded.lesson.sitting
@@ -101,10 +110,17 @@ async function checkOne(
   line(`${strong(chosenBy === undefined ? path.normalize(dir) : PREFIX + id)}  ${dim(title)}`)
   if (asked.fix && isReadOnly) line(dim('  This lesson is built in, so --fix does not change it.'))
   try {
-    const world = await loadWorld(dir)
-    const sayVariant = teller(options)
+    const host = lessonHostOnDisk(place, await loadWorld(dir), pool)
+    if (isSitting(loaded.lesson) && loaded.problems.length === 0) {
+      const course = chosenBy ?? dir
+      const note = options.fix
+        ? await archiveEditions(course, [loaded.lesson])
+        : await archiveNote(course, loaded.lesson)
+      if (note !== '') warnOnce(note)
+    }
+    const sayVariant = variantPrinter(options)
     const tell = (variant: VariantReport): void => inTurn(() => sayVariant(variant))
-    const report = await checkLesson(dir, loaded, world, options, workers, tell)
+    const report = await checkLesson(host, loaded, options, tell)
     for (const [i, other] of (loaded.variants ?? []).entries()) {
       if (i === 0 || report.broken.length > 0) continue
       line(
@@ -115,11 +131,9 @@ async function checkOne(
         ),
       )
       const { variants, ok } = await checkLesson(
-        dir,
+        host,
         options.mutant === undefined ? mutantsInTurn(other, i, loaded.variants!.length) : other,
-        world,
         { ...options, isFurtherVariant: true },
-        workers,
         tell,
       )
       report.variants.push(...variants)
@@ -144,7 +158,7 @@ function mutantsInTurn(loaded: LoadedLesson, variant: number, count: number): Lo
   return { ...loaded, mutants: loaded.mutants.filter((_, i) => i % (count - 1) === variant - 1) }
 }
 
-function teller({ learner = false }: CheckCommand): (report: VariantReport) => void {
+function variantPrinter({ learner = false }: CheckCommand): (report: VariantReport) => void {
   const tell = variantReporter()
   return (report) => {
     tell(report)

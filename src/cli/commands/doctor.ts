@@ -8,10 +8,11 @@ import { listed } from '../../lab/problems.ts'
 import { isCluster } from '../../lab/read-lab.ts'
 import { plural } from '../../lib/plural.ts'
 import { trial } from '../doctor/trial.ts'
-import { FAILED, OK } from '../errors.ts'
-import { filesInFolder, projectFilesIn, withCluster } from '../folder.ts'
-import { provide, withPackages } from '../packages/provide.ts'
-import { bad, dim, indent, mark, plain, say, sayJson, strong } from '../print.ts'
+import { FAILED, OK } from '../../node/errors.ts'
+import { filesInFolder, projectFilesIn, withCluster } from '../../node/read-folder.ts'
+import { provide, withPackages } from '../../node/packages/provide.ts'
+import { bad, dim, mark, say, sayJson, strong } from '../output/print.ts'
+import { indent, plain } from '../../lib/terminal-text.ts'
 
 export interface DoctorCommand {
   /** Virtual ns. */

@@ -1,11 +1,13 @@
 import { HOME } from '../../contract/container.ts'
 import { DEFAULT_EPOCH } from '../../contract/run.ts'
 import { declaredIn, TESTS } from '../../lab/packages/service-requirements.ts'
-import { readFolder } from '../folder.ts'
-import { onInterrupt } from '../interrupt.ts'
-import { provide } from '../packages/provide.ts'
-import { plain, sayJson, sayOnce } from '../print.ts'
-import { createProcessRuntime } from '../sandbox/index.ts'
+import { readFolder } from '../../node/read-folder.ts'
+import { onInterrupt } from '../../node/interrupt.ts'
+import { provide } from '../../node/packages/provide.ts'
+import { sayJson } from '../output/print.ts'
+import { plain } from '../../lib/terminal-text.ts'
+import { warnOnce } from '../../node/warnings.ts'
+import { createProcessRuntime } from '../../node/sandbox/index.ts'
 
 export interface ExecCommand {
   seed: number
@@ -20,7 +22,7 @@ export async function execCommand(dir: string, argv: string[], { seed, json }: E
   const { files } = await readFolder(dir)
   const declared = declaredIn(files, '', TESTS)
   const { packages, older, pins, notes = [] } = (await provide(dir, [declared], 'project')).get(declared) ?? {}
-  for (const note of notes) sayOnce(plain(note))
+  for (const note of notes) warnOnce(plain(note))
   const runtime = createProcessRuntime({ timeoutSeconds: Infinity })
   const release = onInterrupt(() => runtime.dispose())
   const output = { stdout: '', stderr: '' }

@@ -9,11 +9,12 @@ import { loadWorld } from '../../course/lesson/load.ts'
 import { templateIn } from '../../lab/sam/lab.ts'
 import { composeFileIn } from '../../lab/compose/compose-files.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
-import { OK, UsageError } from '../errors.ts'
-import { meansLesson, problemsUnder, runnableLesson } from '../find-lessons.ts'
-import { LESSON_DECIDES, projectIn, readFolder, withCluster } from '../folder.ts'
-import { readKit } from '../kit.ts'
-import { say, sayJson } from '../print.ts'
+import { OK } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { meansLesson, problemsUnder, runnableLesson } from '../../node/find-lessons.ts'
+import { LESSON_DECIDES, projectIn, readFolder, withCluster } from '../../node/read-folder.ts'
+import { readKit } from '../../node/kit.ts'
+import { say, sayJson } from '../output/print.ts'
 
 export interface ExportCommand {
   out: string

@@ -4,11 +4,13 @@ import { bytesOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { loadLessons } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
-import { OK, problemText, UsageError } from '../errors.ts'
-import { readFolder } from '../folder.ts'
+import { OK, problemText } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { readFolder } from '../../node/read-folder.ts'
 import { TUTORIAL } from '../import/course.ts'
 import { fromTutorialKit } from '../import/tutorialkit.ts'
-import { plain, say } from '../print.ts'
+import { say } from '../output/print.ts'
+import { plain } from '../../lib/terminal-text.ts'
 
 /** `faultline import tutorialkit DIR`: makes a new course, and lists what could not be converted. */
 export async function importTutorialKit(dir: string, { out }: { out: string }): Promise<number> {

@@ -5,11 +5,11 @@ import type { JoinedRun, RunListener } from '../../contract/runtime.ts'
 import { editsForCluster } from '../../page/stores/affected-services.ts'
 import { attachOver } from '../../runtime/remote/attach.ts'
 import { socketLine } from '../../runtime/remote/index.ts'
-import { UsageError } from '../errors.ts'
-import { projectFilesIn, readFolder } from '../folder.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { projectFilesIn, readFolder } from '../../node/read-folder.ts'
 import { hostToken } from '../open/token.ts'
-import { plain } from '../print.ts'
-import { withManualPaths } from '../manual-paths.ts'
+import { plain } from '../../lib/terminal-text.ts'
+import { withManualPaths } from '../../node/manual-paths.ts'
 
 export interface KubectlCommand {
   control: number

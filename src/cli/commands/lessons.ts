@@ -2,9 +2,10 @@ import { catalogueOf, type CatalogueLesson, type CataloguePart } from '../../cou
 import { BUILT_IN_LESSONS, readCourse } from '../../course/lesson/course.ts'
 import { fullName, PREFIX, shortName } from '../../course/lesson/names.ts'
 import { plural } from '../../lib/plural.ts'
-import { OK } from '../errors.ts'
-import { builtInParts, courseAt } from '../find-lessons.ts'
-import { dim, plain, say, sayJson, strong } from '../print.ts'
+import { OK } from '../../node/errors.ts'
+import { builtInParts, courseAt } from '../../node/find-lessons.ts'
+import { dim, say, sayJson, strong } from '../output/print.ts'
+import { plain } from '../../lib/terminal-text.ts'
 
 export interface LessonsCommand {
   course: string

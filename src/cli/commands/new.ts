@@ -9,11 +9,13 @@ import { isFile } from '../../course/lesson/disk.ts'
 import { namesOfChecks } from '../../course/lesson/mutants.ts'
 import { lookUp } from '../../course/lesson/names.ts'
 import { slug } from '../../course/lesson/slug.ts'
-import { OK, UsageError } from '../errors.ts'
-import { builtInParts, loadNamed, openCourse } from '../find-lessons.ts'
+import { OK } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { builtInParts, loadNamed, openCourse } from '../../node/find-lessons.ts'
 import { addToList, partsText } from '../new/course-list.ts'
-import { courseText, mutantText, newLessonFiles, numbered, TO_FILL_IN } from '../new/skeleton.ts'
-import { say } from '../print.ts'
+import { courseText, mutantText, newLessonFiles, numbered } from '../new/skeleton.ts'
+import { TO_FILL_IN } from '../../authoring/fix-mutant.ts'
+import { say } from '../output/print.ts'
 
 const IGNORED = [
   'node_modules/',

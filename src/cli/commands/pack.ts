@@ -1,6 +1,8 @@
 import { packNamed, PACKS, type Pack } from '../../contract/packs.ts'
-import { OK, UsageError } from '../errors.ts'
-import { plain, say } from '../print.ts'
+import { OK } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { say } from '../output/print.ts'
+import { plain } from '../../lib/terminal-text.ts'
 
 /** `faultline pack list`: names all packs. Each is part of the sandbox, so each counts as added. */
 export function listPacks(): number {

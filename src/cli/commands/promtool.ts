@@ -1,12 +1,12 @@
 import { globSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import type { Files } from '../../contract/files.ts'
-import { contentOf } from '../../contract/files.ts'
+import { contentOf, type Files } from '../../contract/files.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
 import { parseYaml, plainValue } from '../../lab/yaml/parse.ts'
-import { BROKEN, FAILED, OK, problemText, UsageError } from '../errors.ts'
-import { plain } from '../print.ts'
+import { BROKEN, FAILED, OK, problemText } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { plain } from '../../lib/terminal-text.ts'
 
 /** `faultline promtool test rules FILE...`: runs unit tests for rules, and says what promtool says. */
 export async function testRulesCommand(files: readonly string[]): Promise<number> {

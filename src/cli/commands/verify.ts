@@ -10,11 +10,13 @@ import {
 import { checkBadge, checkEmail, type Badge, type TrustedIssuer } from '../../course/certify/check-badge.ts'
 import { tokenIn } from '../../course/certify/extract-token.ts'
 import { fullTitle } from '../../course/certify/wording.ts'
-import { trustedIssuerSchema } from '../certify/issuer-folder.ts'
-import { readJson } from '../certify/json-file.ts'
-import { repeatRuns, type Run } from '../certify/repeat-runs.ts'
-import { FAILED, OK, UsageError } from '../errors.ts'
-import { mark, plain, say, sayJson } from '../print.ts'
+import { trustedIssuerSchema } from '../../grading/certify/issuer-folder.ts'
+import { readJson } from '../../grading/certify/json-file.ts'
+import { repeatRuns, type Run } from '../../grading/certify/repeat-runs.ts'
+import { FAILED, OK } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { mark, say, sayJson } from '../output/print.ts'
+import { plain } from '../../lib/terminal-text.ts'
 
 export interface VerifyCommand {
   issuer: string[]

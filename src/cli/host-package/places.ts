@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 
-/** The locations of the sandbox's parts in the package faultline-host. Replaces src/cli/sandbox/places.ts. */
+/** The locations of the sandbox's parts in the package faultline-host. Replaces src/node/sandbox/places.ts. */
 const at = (place: string): string => fileURLToPath(new URL(`../${place}`, import.meta.url))
 
 export const IMAGE = at('sandbox/')

@@ -2,9 +2,10 @@ import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { Session } from '../../runtime/host/session.ts'
 import { serveStdio } from '../../runtime/host/stdio.ts'
 import { isFrameToken } from '../../runtime/remote/framing.ts'
-import { OK, UsageError } from '../errors.ts'
+import { OK } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
 import { sayBroken } from '../host/print-addresses.ts'
-import { untilInterrupted } from '../interrupt.ts'
+import { untilInterrupted } from '../../node/interrupt.ts'
 
 /** `faultline-host --stdio`: runs labs for the program that has started this one. */
 export async function stdioCommand(openRuntime: () => SandboxRuntime, anyPort: boolean, token = ''): Promise<number> {

@@ -1,5 +1,5 @@
 import { Option, type Command } from 'commander'
-import { asDuration, asMoment, asOrigin, asPort, asSeed, asSpeed, gather, KUBECTL_OPTION } from '../options.ts'
+import { asDuration, asMoment, asOrigin, asPort, asSeed, asSpeed, gather, KUBECTL_OPTION } from '../input/options.ts'
 import { CLUSTER_OPTION } from '../program/shared.ts'
 
 /** The interval (ms) at which a host that nobody watches checks its clock. */

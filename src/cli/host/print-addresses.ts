@@ -2,9 +2,11 @@ import type { RunSummary } from '../../contract/runtime.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import type { Control } from '../../runtime/host/control.ts'
 import type { Address } from '../../runtime/host/ports.ts'
-import { problemText, UsageError } from '../errors.ts'
+import { problemText } from '../../node/errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
 import { DEFAULT_CONTROL } from './options.ts'
-import { bad, dim, plain, say, seconds, strong } from '../print.ts'
+import { bad, dim, say, seconds, strong } from '../output/print.ts'
+import { plain } from '../../lib/terminal-text.ts'
 
 /** The messages that a host prints for its user. */
 export const urlOf = ({ port, broker }: Address): string => `${broker === undefined ? 'http://' : ''}localhost:${port}`

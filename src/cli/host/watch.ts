@@ -1,5 +1,5 @@
-import { readProject, type Project, type Reading } from '../folder.ts'
-import { watchFolder } from '../watch.ts'
+import { readProject, type Project, type Reading } from '../../node/read-folder.ts'
+import { watchFolder } from '../../node/watch.ts'
 
 /** Milliseconds to wait for further changes before the folder is read. */
 const QUIET = 120

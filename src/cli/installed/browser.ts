@@ -1,4 +1,4 @@
-import { UsageError } from '../errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
 import type { BrowserSandboxes as Own } from '../browser/browser.ts'
 
 /** A browser's sandbox is built from the project's sources, which the package does not contain. */

@@ -1,11 +1,11 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { messageOf } from '../../lib/error-message.ts'
-import { encodeXz, xzName, type XzJob } from '../site/xz.ts'
+import { encodeXz, xzName, type XzJob } from '../../publish/site/xz.ts'
 import { unpackedFolder } from './packed/folder.ts'
 import { CACHE, IMAGE, ROOT } from './paths.ts'
 
-/** The package contains the finished page, which src/cli/site/built-page.ts builds in the project. */
+/** The package contains the finished page, which src/publish/site/built-page.ts builds in the project. */
 const page = async (): Promise<string> => path.join(await unpackedFolder(ROOT, 'page', CACHE), 'site')
 
 export const pageFolders = async (): Promise<string[]> => [await page(), path.dirname(IMAGE)]

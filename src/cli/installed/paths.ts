@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { ROOT, UNPACKED_VARIABLE } from './home.ts'
 
-/** Replaces src/cli/system/paths.ts in the installed command. */
+/** Replaces src/node/system/paths.ts in the installed command. */
 export { CACHE, ROOT } from './home.ts'
 
 /** The folder into which main.ts has unpacked the sandbox. */

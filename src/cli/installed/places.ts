@@ -2,7 +2,7 @@ import path from 'node:path'
 import { UNPACKED_VARIABLE } from './home.ts'
 import { CACHE, ROOT, UNPACKED } from './paths.ts'
 
-/** The locations of the sandbox's parts in the installed command. Replaces src/cli/sandbox/places.ts. */
+/** The locations of the sandbox's parts in the installed command. Replaces src/node/sandbox/places.ts. */
 const at = (place: string): string => path.join(ROOT, place)
 
 export const IMAGE = path.join(UNPACKED, 'public/sandbox/')

@@ -103,9 +103,6 @@ export const courseText = (title: string): string => `title: ${JSON.stringify(ti
 guards: true
 `
 
-/** A placeholder that `check --fix` replaces with the hint that the checks show. */
-export const TO_FILL_IN = 'TODO'
-
 export const mutantText = (fails: string[], hint: string): string => `fails: [${fails.join(', ')}]\nhint: ${hint}\n`
 
 /** Returns the folder name of the next part, lesson or mutant, such as 04-circuit-breaker. */

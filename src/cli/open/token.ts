@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { CACHE } from '../system/paths.ts'
+import { CACHE } from '../../node/system/paths.ts'
 
 /** Returns an id for a folder, derived from its real path. */
 export const folderId = (root: string): string => createHash('sha256').update(root).digest('hex').slice(0, 16)

@@ -3,8 +3,8 @@ import type { AuthorCommand } from '../commands/author.ts'
 import type { CheckCommand } from '../commands/check.ts'
 import type { LessonsCommand } from '../commands/lessons.ts'
 import type { MutateCommand } from '../commands/mutate.ts'
-import { ending } from '../help-examples.ts'
-import { asCount, asPort, asSeeds } from '../options.ts'
+import { ending } from './help-examples.ts'
+import { asCount, asPort, asSeeds } from '../input/options.ts'
 import { JSON_OPTION, type Done } from './shared.ts'
 
 /** Commands for those who write lessons. */

@@ -1,9 +1,9 @@
 import { Option, type Command } from 'commander'
-import type { AutograderOptions } from '../autograder/options.ts'
-import { PLATFORMS } from '../autograder/platforms.ts'
+import type { AutograderOptions } from '../../publish/autograder/options.ts'
+import { PLATFORMS } from '../../publish/autograder/platforms.ts'
 import type { BuildCommand } from '../commands/build.ts'
-import { UsageError } from '../errors.ts'
-import { ending } from '../help-examples.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { ending } from './help-examples.ts'
 import type { Done } from './shared.ts'
 
 /** The command that turns a course into something to publish, and the one that its autograders run. */

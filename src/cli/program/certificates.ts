@@ -2,8 +2,8 @@ import { Option, type Command } from 'commander'
 import type { CertifyCommand } from '../commands/certify.ts'
 import type { NewIssuer } from '../commands/issuer.ts'
 import type { VerifyCommand } from '../commands/verify.ts'
-import { ending } from '../help-examples.ts'
-import { asPercent, gather } from '../options.ts'
+import { ending } from './help-examples.ts'
+import { asPercent, gather } from '../input/options.ts'
 import type { Done } from './shared.ts'
 
 /** Commands that issue and verify badges. */

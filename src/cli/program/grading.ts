@@ -2,8 +2,8 @@ import { Option, type Command } from 'commander'
 import type { GradeCommand } from '../commands/grade.ts'
 import type { TestCommand } from '../commands/test.ts'
 import { GRADED_RUNS } from '../../contract/grade.ts'
-import { ending } from '../help-examples.ts'
-import { asCount, asPoints, asSeeds, asShard, gather } from '../options.ts'
+import { ending } from './help-examples.ts'
+import { asCount, asPoints, asSeeds, asShard, gather } from '../input/options.ts'
 import { CLUSTER_OPTION, JSON_OPTION, type Done } from './shared.ts'
 
 /** Commands that run checks against learners' work. */

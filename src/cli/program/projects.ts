@@ -9,10 +9,19 @@ import type { KubectlCommand } from '../commands/kubectl.ts'
 import type { OpenCommand } from '../commands/open.ts'
 import type { RunCommand } from '../commands/run.ts'
 import type { SwarmCommand } from '../commands/swarm.ts'
-import { ending } from '../help-examples.ts'
+import { ending } from './help-examples.ts'
 import { DEFAULT_CONTROL, IDLE_FRAME, withHostOptions } from '../host/options.ts'
-import { asAmount, asCount, asDuration, asPort, asSeed, asSeedRanges, gather, KUBECTL_OPTION } from '../options.ts'
-import { KEPT } from '../sandbox/places.ts'
+import {
+  asAmount,
+  asCount,
+  asDuration,
+  asPort,
+  asSeed,
+  asSeedRanges,
+  gather,
+  KUBECTL_OPTION,
+} from '../input/options.ts'
+import { KEPT } from '../../node/sandbox/places.ts'
 import { CLUSTER_OPTION, JSON_OPTION, type Done } from './shared.ts'
 
 const SEARCH_KUBECTL = [
@@ -88,9 +97,11 @@ export function addProjectCommands(program: Command, done: Done): void {
     .addHelpText('after', ending('host'))
     .action(async (dir: string, options: HostCommand & { lesson?: string }) => {
       const world =
-        options.lesson === undefined ? undefined : await (await import('../find-lessons.ts')).worldOf(options.lesson)
+        options.lesson === undefined
+          ? undefined
+          : await (await import('../../node/find-lessons.ts')).worldOf(options.lesson)
       const [{ createProcessRuntime }, { hostToken }] = await Promise.all([
-        import('../sandbox/index.ts'),
+        import('../../node/sandbox/index.ts'),
         import('../open/token.ts'),
       ])
       const runtime = createProcessRuntime({ frame: IDLE_FRAME })

@@ -2,8 +2,8 @@ import { InvalidArgumentError, Option, type Command } from 'commander'
 import { GRADED_RUNS } from '../../contract/grade.ts'
 import type { BackupCommand } from '../commands/backup.ts'
 import type { ServeCommand, WorkerCommand } from '../commands/serve.ts'
-import { ending } from '../help-examples.ts'
-import { asAmount, asCount, asPort } from '../options.ts'
+import { ending } from './help-examples.ts'
+import { asAmount, asCount, asPort } from '../input/options.ts'
 import type { Done } from './shared.ts'
 
 /** Browsers allow passkeys only for a host name, over HTTPS or on localhost. */

@@ -10,8 +10,8 @@ import { withPostgres } from '../../servers/postgres/process.ts'
 import { createProcessFactory } from '../../process/factory.ts'
 import type { World } from '../../kernel/index.ts'
 import { newWorld } from '../../runtime/engine/new-world.ts'
-import { runRequest } from '../run-request.ts'
-import type { Inside } from '../sandbox/enter-sandbox.ts'
+import { runRequest } from '../../runtime/run-request.ts'
+import type { Inside } from '../../node/sandbox/enter-sandbox.ts'
 
 /** `alive` sends a heartbeat, because one run of a busy lab may take minutes. */
 export interface SearchInside extends Inside {

@@ -1,8 +1,8 @@
 import { fork, type ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type * as z from 'zod/mini'
-import { killOnExit } from '../sandbox/kill-on-exit.ts'
-import { ENVIRONMENT, FLAGS } from '../sandbox/permissions.ts'
+import { killOnExit } from '../../node/sandbox/kill-on-exit.ts'
+import { ENVIRONMENT, FLAGS } from '../../node/sandbox/permissions.ts'
 import type { Call } from './messages.ts'
 
 const CHILD = fileURLToPath(new URL('./serve.ts', import.meta.url))

@@ -2,7 +2,7 @@ import path from 'node:path'
 import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { parseScenario, type ScenarioFile, type WrittenScenario } from '../../checks/scenario/scenario-file.ts'
-import { UsageError } from '../errors.ts'
+import { UsageError } from '../../contract/usage-error.ts'
 
 /** Reads DIR/swarm.yaml or DIR/explore.yaml. Returns null if there is none. */
 export function readScenario(

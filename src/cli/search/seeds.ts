@@ -1,6 +1,6 @@
 import type * as z from 'zod/mini'
 import { worldSeedOf } from '../../checks/explore/swarm.ts'
-import { Progress } from '../search-progress.ts'
+import { Progress } from '../output/search-progress.ts'
 import { nothingSchema, seedToldSchema } from './messages.ts'
 import type { SearchSandbox } from './sandbox.ts'
 

@@ -1,5 +1,5 @@
 import { messageOf } from '../../lib/error-message.ts'
-import { enterSandbox } from '../sandbox/enter-sandbox.ts'
+import { enterSandbox } from '../../node/sandbox/enter-sandbox.ts'
 import type { Call } from './messages.ts'
 import { Searcher } from './searcher.ts'
 import { throttledHeartbeat } from './heartbeat.ts'

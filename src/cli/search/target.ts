@@ -1,10 +1,10 @@
 import type { Lesson } from '../../contract/lesson.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
-import { UsageError } from '../errors.ts'
-import { meansLesson, runnableLesson } from '../find-lessons.ts'
-import { LESSON_DECIDES, readProject, type Project } from '../folder.ts'
-import { withPackagesSaid } from '../packages/provide.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import { meansLesson, runnableLesson } from '../../node/find-lessons.ts'
+import { LESSON_DECIDES, readProject, type Project } from '../../node/read-folder.ts'
+import { withPackagesSaid } from '../../node/packages/provide.ts'
 
 export interface Target extends Project {
   /** The lesson whose solution is searched; null for a project. */

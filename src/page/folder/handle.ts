@@ -1,7 +1,7 @@
 import { bytesOf, contentOf, isSame, type FileContent } from '../../contract/files.ts'
 import { isFolderPath, isIgnoredName, type Folder, type FolderReading } from '../../contract/folder.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
-import { Intake } from './intake.ts'
+import { Intake } from '../../contract/folder-intake.ts'
 
 /** A folder that the browser may edit (File System Access). */
 

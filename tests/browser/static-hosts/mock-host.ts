@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import path from 'node:path'
-import { serve, type RunningServer } from '../../../src/cli/site/serve.ts'
-import { contentType } from '../../../src/cli/site/static-file.ts'
-import { listFiles } from '../../../src/cli/system/files.ts'
+import { serve, type RunningServer } from '../../../src/publish/site/serve.ts'
+import { contentType } from '../../../src/publish/site/static-file.ts'
+import { listFiles } from '../../../src/node/system/files.ts'
 import { followRecipe } from './recipes.ts'
 import type { HostRules } from './rules.ts'
 

@@ -3,9 +3,9 @@ import os from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { listFiles } from '../../../src/cli/system/files.ts'
-import { CACHE, IMAGE, ROOT, WHEELS } from '../../../src/cli/system/paths.ts'
-import { sourceDigest } from '../../../src/cli/versions.ts'
+import { listFiles } from '../../../src/node/system/files.ts'
+import { CACHE, IMAGE, ROOT, WHEELS } from '../../../src/node/system/paths.ts'
+import { sourceDigest } from '../../../src/node/versions.ts'
 import type { ImageManifest } from '../../../src/process/image.ts'
 import { followReadme, installAsInReadme } from './readme.ts'
 import { commitAll, install, shellWith, teachCourse } from './user.ts'
@@ -91,7 +91,7 @@ describe('where the package is not built', () => {
 
   // These tests end before anything needs the libraries, which npm would install for each of them.
   beforeAll(() => {
-    address = repositoryOf(repository, ['bin', 'src/cli/bootstrap', 'tools/prepare.mjs', 'tools/package'], () => {
+    address = repositoryOf(repository, ['bin', 'src/node/bootstrap', 'tools/prepare.mjs', 'tools/package'], () => {
       const manifest = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as object
       const alone = { ...manifest, devDependencies: {}, optionalDependencies: {} }
       fs.writeFileSync(path.join(repository, 'package.json'), JSON.stringify(alone))

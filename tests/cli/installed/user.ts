@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect } from 'vitest'
-import { listFiles } from '../../../src/cli/system/files.ts'
+import { listFiles } from '../../../src/node/system/files.ts'
 
 interface Ended {
   status: number | null

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { coloursOf } from '../../../src/cli/certify/issuer-settings.ts'
+import { coloursOf } from '../../../src/grading/certify/issuer-settings.ts'
 import { EvidenceError, withFingerprint, type Evidence } from '../../../src/course/certify/self-study/evidence.ts'
 import { COLOURS } from '../../../src/course/certify/self-study/face.ts'
 import { LARGEST_FILE, readCertificate, writeCertificate } from '../../../src/course/certify/self-study/file.ts'

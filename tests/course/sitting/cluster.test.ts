@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { currentEdition, lessonOf } from '../../../src/cli/editions/edition.ts'
+import { currentEdition, lessonOf } from '../../../src/grading/editions/edition.ts'
 import type { FileEdits } from '../../../src/contract/files.ts'
 import { actionText } from '../../../src/course/sitting/action-text.ts'
 import { rolloutRestart } from '../../../src/course/sitting/cluster.ts'

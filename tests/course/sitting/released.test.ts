@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { editionsOf } from '../../../src/cli/editions/course.ts'
-import { lessonOf } from '../../../src/cli/editions/edition.ts'
-import { findEdition } from '../../../src/cli/editions/find.ts'
-import { sittingIn } from '../../../src/cli/grade/sitting.ts'
+import { editionsOf } from '../../../src/grading/editions/course.ts'
+import { lessonOf } from '../../../src/grading/editions/edition.ts'
+import { findEdition } from '../../../src/grading/editions/find.ts'
+import { sittingIn } from '../../../src/grading/sitting.ts'
 import { SITTING_FILE } from '../../../src/contract/sitting.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
@@ -13,7 +13,7 @@ import { MINUTE, planOf, type SittingLesson } from '../../../src/course/sitting/
 import { redraw } from '../../../src/course/sitting/redraw.ts'
 import { pointsOf, pointsToPass } from '../../../src/course/sitting/result.ts'
 import { editionOf, flawOf } from '../../../src/course/sitting/rules.ts'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
 import { recordOf } from './quiz.ts'
 
 /**

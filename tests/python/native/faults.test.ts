@@ -3,8 +3,8 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { findPython } from '../../../src/cli/bootstrap/python.mjs'
-import { readKit } from '../../../src/cli/kit.ts'
+import { findPython } from '../../../src/node/bootstrap/python.mjs'
+import { readKit } from '../../../src/node/kit.ts'
 import { folder } from '../../cli/faultline.ts'
 
 /**

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { findPython } from '../../../src/cli/bootstrap/python.mjs'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { findPython } from '../../../src/node/bootstrap/python.mjs'
+import { ROOT } from '../../../src/node/system/paths.ts'
 import { faultline, folder } from '../../cli/faultline.ts'
 
 /**

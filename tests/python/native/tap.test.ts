@@ -5,8 +5,8 @@ import net, { type AddressInfo } from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
-import { findPython } from '../../../src/cli/bootstrap/python.mjs'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { findPython } from '../../../src/node/bootstrap/python.mjs'
+import { ROOT } from '../../../src/node/system/paths.ts'
 
 /**
  * Runs the tap of an exported project (python/native/tap.py) on the machine's own Python, between a real client and a

@@ -9,9 +9,9 @@ import {
 } from '../../../src/runtime/webcontainer/index.ts'
 import type { HostFiles } from '../../../src/runtime/webcontainer/project.ts'
 import { hostFilesFrom } from '../../../src/runtime/webcontainer/site-files.ts'
-import { serve } from '../../../src/cli/site/serve.ts'
+import { serve } from '../../../src/publish/site/serve.ts'
 import { addHost } from '../../../tools/host/package.ts'
-import { IMAGE } from '../../../src/cli/system/paths.ts'
+import { IMAGE } from '../../../src/node/system/paths.ts'
 import type { createDouble } from './double.ts'
 
 /** An environment in which a WebContainer can start. */

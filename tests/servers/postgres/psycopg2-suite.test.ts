@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readLock } from '../../../src/cli/packages/lock-file.ts'
+import { readLock } from '../../../src/node/packages/lock-file.ts'
 import { EXPECTED_FAILURES, SKIPPED } from './psycopg2-suite/expected.ts'
 import { runSuite, VERSION } from './psycopg2-suite/run.ts'
 

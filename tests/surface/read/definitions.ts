@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import { createRequire, registerHooks } from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
 
 /** A file of the project, and a name that it declares. */
 export type Definition = readonly [file: string, name: string]

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { API, SymbolFlags, TypeFlags, type Checker, type Type } from 'typescript/unstable/sync'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
 import type { Definition } from './definitions.ts'
 import type { Shape } from './shape.ts'
 

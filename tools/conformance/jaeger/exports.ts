@@ -2,15 +2,15 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { ProcessFactory } from '../../../src/contract/process.ts'
 import { SECOND } from '../../../src/lib/time.ts'
-import { readProject } from '../../../src/cli/folder.ts'
-import { runRequest } from '../../../src/cli/run-request.ts'
+import { readProject } from '../../../src/node/read-folder.ts'
+import { runRequest } from '../../../src/runtime/run-request.ts'
 import { createProcessFactory } from '../../../src/process/factory.ts'
 import { MachinePool } from '../../../src/process/pool.ts'
 import { readImage } from '../../../src/process/read-image.ts'
 import { installPlatform } from '../../../src/process/virtual-clocks.ts'
 import { newWorld } from '../../../src/runtime/engine/new-world.ts'
 import { advance, bodyBytes, httpDecoder, type HttpDecoder } from '../../../src/protocols/http/decoder.ts'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
 
 /** The body of a POST /v1/traces, as the sandbox sent it. */
 export interface SpanExport {

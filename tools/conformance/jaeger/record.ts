@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
 import { exportedSpans, type SpanExport } from './exports.ts'
 
 /** What a test asks our Jaeger, with what the real one answered. `exports` went to both. */

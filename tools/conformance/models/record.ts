@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
 import { QUESTIONS, type Question, type Server } from './questions.ts'
 
 /** A question, and what the real server answered: `answer` has a character for each byte. */

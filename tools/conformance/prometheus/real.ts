@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE } from '../../../src/cli/system/paths.ts'
+import { CACHE } from '../../../src/node/system/paths.ts'
 import type { Answer, Question } from './question.ts'
 
 const MODULE = 'github.com/prometheus/prometheus@v0.316.0'

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
 import { judge, type Verdict } from './judge.ts'
 import { Loaded } from './loaded.ts'
 import { readTestFile } from './test-file.ts'

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE } from '../../../src/cli/system/paths.ts'
+import { CACHE } from '../../../src/node/system/paths.ts'
 import type { Driver, Running } from './driver.ts'
 import { freePorts, outputOf, serve } from './processes.ts'
 import { brokerIsUp, propertiesOf, type Node } from './kafka-config.ts'

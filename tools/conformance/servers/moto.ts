@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { findPython } from '../../../src/cli/bootstrap/python.mjs'
-import { CACHE } from '../../../src/cli/system/paths.ts'
+import { findPython } from '../../../src/node/bootstrap/python.mjs'
+import { CACHE } from '../../../src/node/system/paths.ts'
 import type { Driver, Running, Server } from './driver.ts'
 import { answers, freePorts, outputOf, serve } from './processes.ts'
 

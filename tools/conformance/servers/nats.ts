@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { CACHE } from '../../../src/cli/system/paths.ts'
+import { CACHE } from '../../../src/node/system/paths.ts'
 import type { Driver, Running, Server } from './driver.ts'
 import { answers, freePorts, outputOf, serve } from './processes.ts'
 

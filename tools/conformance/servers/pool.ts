@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { LabService } from '../../../src/contract/lab.ts'
-import { CACHE } from '../../../src/cli/system/paths.ts'
+import { CACHE } from '../../../src/node/system/paths.ts'
 import type { System } from '../systems.ts'
 import type { Driver, Running, Server } from './driver.ts'
 import { kafka } from './kafka.ts'

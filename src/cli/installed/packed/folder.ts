@@ -2,8 +2,8 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { messageOf } from '../../../lib/error-message.ts'
-import { UsageError } from '../../errors.ts'
-import { megabytes, sha256 } from '../../system/files.ts'
+import { UsageError } from '../../../contract/usage-error.ts'
+import { megabytes, sha256 } from '../../../node/system/files.ts'
 import { CONTENTS, INCOMPLETE, isUnpacked, type Contents, type Part } from './contents.ts'
 
 const HOUR = 3_600_000

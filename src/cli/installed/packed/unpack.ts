@@ -6,9 +6,9 @@ import { zstdDecompressSync } from 'node:zlib'
 import { messageOf } from '../../../lib/error-message.ts'
 import { swapNearPointers } from '../../../process/near-pointers.ts'
 import { swapDifferences } from '../../../runtime/local/page-differences.ts'
-import { UsageError } from '../../errors.ts'
-import { joinSources } from '../../site/split-sources.ts'
-import { sha256 } from '../../system/files.ts'
+import { UsageError } from '../../../contract/usage-error.ts'
+import { joinSources } from '../../../publish/site/split-sources.ts'
+import { sha256 } from '../../../node/system/files.ts'
 import { INCOMPLETE, isUnpacked, type PackedFile } from './contents.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { CourseInPage } from './course.ts'
+import type { CourseInPage } from '../../../course/lesson/course-in-page.ts'
 
 export const course = JSON.parse(document.getElementById('course')!.textContent) as CourseInPage
 

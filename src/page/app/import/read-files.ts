@@ -1,7 +1,7 @@
 import { contentOf } from '../../../contract/files.ts'
 import type { FolderReading } from '../../../contract/folder.ts'
 import { inWords } from '../../../contract/limits.ts'
-import { Intake } from '../../folder/intake.ts'
+import { Intake } from '../../../contract/folder-intake.ts'
 import type { ImportWatcher } from '../../stores/playground/import.ts'
 import { Unreadable, type Entry, type Listing } from './listing.ts'
 

@@ -1,5 +1,6 @@
 import { isRecord } from '../../../lib/is-record.ts'
 import { OPEN_AGAIN, PlatformError } from './session.ts'
+import { isSecureAddress } from '../../../contract/lms-launcher.ts'
 
 /**
  * The parameters that a cmi5 platform adds to the address of a lesson. Source: github.com/AICC/CMI-5_Spec_Current,
@@ -33,7 +34,7 @@ export function readLaunch(search: string): Launch {
     activityId: get('activityId'),
   }
   for (const address of [launch.endpoint, launch.fetch]) {
-    if (!isSafe(address))
+    if (!isSecureAddress(address))
       throw new PlatformError(
         `It wants your results sent to ${address}, without encryption. Tell its administrator that it needs an https address.`,
       )
@@ -41,13 +42,6 @@ export function readLaunch(search: string): Launch {
   if (!isAgent(launch.actor))
     throw new PlatformError(`The address of this page does not say who you are. ${OPEN_AGAIN}`)
   return launch
-}
-
-/** Accepts encrypted connections, and any connection to this machine. */
-export function isSafe(address: string): boolean {
-  if (!URL.canParse(address)) return false
-  const { protocol, hostname } = new URL(address)
-  return protocol === 'https:' || (protocol === 'http:' && ['localhost', '127.0.0.1', '[::1]'].includes(hostname))
 }
 
 function isAgent(text: string): boolean {

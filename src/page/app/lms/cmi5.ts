@@ -1,4 +1,5 @@
-import { isSafe, type Launch } from './cmi5-launch.ts'
+import type { Launch } from './cmi5-launch.ts'
+import { isSecureAddress } from '../../../contract/lms-launcher.ts'
 import { isJudged, neededScore, readLaunchData, type LaunchData } from './launch-data.ts'
 import { MOST_RESUME_DATA, OPEN_AGAIN, PlatformError, type Beginning, type Session, type Standing } from './session.ts'
 import { statementOf, VERBS, type Verb } from './statement.ts'
@@ -43,7 +44,7 @@ export class Cmi5Session implements Session {
     const { data } = await this.#open()
     const { returnURL } = data
     return {
-      returnAddress: typeof returnURL === 'string' && isSafe(returnURL) ? returnURL : null,
+      returnAddress: typeof returnURL === 'string' && isSecureAddress(returnURL) ? returnURL : null,
       isRecorded: isJudged(data),
     }
   }

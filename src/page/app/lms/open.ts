@@ -34,7 +34,7 @@ const WAIT_MS = 4000
 
 /**
  * Connects to the learning platform around this page, as its tag `learning-platform` describes it
- * (src/cli/site/page.ts): directly in a package, and through the launcher on a hosted site.
+ * (src/publish/site/page.ts): directly in a package, and through the launcher on a hosted site.
  */
 export async function connect({ content, dataset }: HTMLMetaElement): Promise<Platform> {
   const { course = '', origins = '' } = dataset

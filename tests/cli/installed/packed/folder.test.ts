@@ -2,10 +2,10 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { writeFiles } from '../../../../src/cli/autograder/folders.ts'
+import { writeFiles } from '../../../../src/publish/autograder/folders.ts'
 import type { Part } from '../../../../src/cli/installed/packed/contents.ts'
 import { unpackedFolder } from '../../../../src/cli/installed/packed/folder.ts'
-import { listFiles } from '../../../../src/cli/system/files.ts'
+import { listFiles } from '../../../../src/node/system/files.ts'
 import { compressPackage, QUICKEST } from '../../../../tools/package/compress.ts'
 
 const SANDBOX = { 'pages/docs.js': 'docs', 'public/sandbox/empty': '', 'public/sandbox/site.zip': 'packages' }

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { launcherPage, platformOrigin, siteAddress } from '../../../../src/cli/lms/launcher.ts'
+import { launcherPage, platformOrigin, siteAddress } from '../../../../src/publish/lms/launcher.ts'
 import { Cmi5Session } from '../../../../src/page/app/lms/cmi5.ts'
 import { remoteSession } from '../../../../src/page/app/lms/hosted/remote-session.ts'
 import { SessionServer } from '../../../../src/page/app/lms/hosted/session-server.ts'

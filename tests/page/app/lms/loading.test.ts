@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { ROOT } from '../../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../../src/node/system/paths.ts'
 
 /**
  * Returns the files that a module loads at once. Type imports are removed at build time, and `import()` loads later.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ROOT } from '../../../../src/cli/system/paths.ts'
+import { ROOT } from '../../../../src/node/system/paths.ts'
 import { hasProgram } from '../../../../src/contract/lab.ts'
 import { loadLessons } from '../../../../src/course/lesson/load.ts'
 import { readLab } from '../../../../src/lab/read-lab.ts'

@@ -1,8 +1,9 @@
 import { ownSession } from '../own-session.ts'
-import { HELLO, PLATFORM_PAGE, WELCOME, type LauncherSettings } from './protocol.ts'
+import { HELLO, WELCOME } from './protocol.ts'
+import { PLATFORM_PAGE, type LauncherSettings } from '../../../../contract/lms-launcher.ts'
 import { SessionServer } from './session-server.ts'
 
-/** The script of a package that opens a hosted site. src/cli/lms/launcher.ts writes its page. */
+/** The script of a package that opens a hosted site. src/publish/lms/launcher.ts writes its page. */
 
 /** A frame does not tell why it stays empty. After this long (ms), the page lists the usual causes. */
 const WAIT_MS = 15_000

@@ -12,9 +12,6 @@ import type { Beginning, Standing } from '../session.ts'
 export const HELLO = 'faultline: hello 1'
 export const WELCOME = 'faultline: welcome 1'
 
-/** The page of a site that launchers open. */
-export const PLATFORM_PAGE = 'platform.html'
-
 export interface Calls {
   /** Starts the session, and returns the learner. */
   open(): string
@@ -36,10 +33,3 @@ export interface Call {
 }
 
 export type Reply = { id: number; value: unknown } | { id: number; problem: string; canRetry: boolean }
-
-/** What the launcher's page tells its script. */
-export interface LauncherSettings {
-  kind: 'scorm' | 'cmi5'
-  /** The address of the site's folder. */
-  site: string
-}

@@ -1,0 +1,218 @@
+import type { Verdict } from '../contract/grade.ts'
+import { withGuards } from '../contract/guards.ts'
+import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
+import type { SandboxRuntime } from '../contract/runtime.ts'
+import { missingBeforeMerge } from '../course/lesson/publish-requirements.ts'
+import { isSitting } from '../course/sitting/plan.ts'
+import { messageOf } from '../lib/error-message.ts'
+import { runRequest } from '../runtime/run-request.ts'
+import { checkSitting } from './check-sitting.ts'
+import { fixMutant } from './fix-mutant.ts'
+import { checkGuards, starterNote } from './guards.ts'
+import { judge, type LogOf } from './judge-variant.ts'
+import { noCache, type Cache } from './cache.ts'
+import { nameOf } from './results.ts'
+import { logKey, runChecks, type RunChecks } from './run-checks.ts'
+import type { VariantReport } from './variant-report.ts'
+import { variantsOf, type Variant } from './variants.ts'
+import { formatProblem } from '../contract/usage-error.ts'
+import type { LessonHost } from './lesson-host.ts'
+
+export interface CheckOptions {
+  seeds?: number[]
+  mutant?: string
+  /** Check only the solution. */
+  solution?: boolean
+  only?: string
+  /** Run each mutant on a single seed, taking turns. The starter and the solution still run on all. */
+  quick?: boolean
+  /** Write the checks that each mutant fails into its mutant.yaml, and those that the starter passes into lesson.md. */
+  fix?: boolean
+  /** For the further variants of a lesson: with `fix`, write only the guards. */
+  isFurtherVariant?: boolean
+  /** Runs the checks of a variant; replaces the default. */
+  run?: RunChecks
+  /** Has the results of earlier runs. */
+  results?: Cache
+}
+
+export interface LessonReport {
+  id: string
+  title: string
+  /** The reasons why the lesson cannot be checked at all, each with file, line and way out. */
+  broken: string[]
+  variants: VariantReport[]
+  ok: boolean
+  /**
+   * What the lesson still lacks before it can be part of the course, if all of it was checked. This does not affect the
+   * verdict.
+   */
+  wants: string[]
+  /** What else the author should know. This does not affect the verdict either. */
+  notes: string[]
+}
+
+/** Checks one lesson. Reports each variant as soon as it and all variants before it are done. */
+export async function checkLesson(
+  host: LessonHost,
+  loaded: LoadedLesson,
+  options: CheckOptions,
+  onVariant: (report: VariantReport) => void,
+): Promise<LessonReport> {
+  const { lesson } = loaded
+  const report: LessonReport = {
+    id: lesson.id,
+    title: lesson.title,
+    broken: [],
+    variants: [],
+    ok: false,
+    wants: [],
+    notes: [],
+  }
+  if (loaded.problems.length > 0)
+    return { ...report, broken: loaded.problems.map((p) => formatProblem({ ...p, file: host.pathOf(p.file) })) }
+  const running = isSitting(lesson)
+    ? checkSitting(host, { ...loaded, lesson }, options)
+    : variantsOf(host, loaded, options).map((variant, i) => {
+        const seeds = seedsFor(variant, i, lesson, options)
+        return host
+          .inSandbox((runtime) => checkVariant(host, variant, loaded, { ...options, seeds }, runtime))
+          .catch((error: unknown) => lostReport(variant, messageOf(error)))
+      })
+  for (const promise of running) {
+    const variant = await promise
+    report.variants.push(variant)
+    onVariant(variant)
+  }
+  const whole = options.mutant === undefined && options.only === undefined && !options.solution
+  const ok = report.variants.every((variant) => variant.ok)
+  const starter =
+    whole && !lesson.guards && !lesson.sitting ? report.variants.find(({ kind }) => kind === 'starter') : undefined
+  const notes = starter?.ok && starter.points > 0 ? [starterNote(starter)] : []
+  return {
+    ...report,
+    ok,
+    notes,
+    wants: ok && whole ? missingBeforeMerge(options.fix ? await host.load() : loaded) : [],
+  }
+}
+
+function seedsFor(
+  { kind }: Variant,
+  index: number,
+  lesson: Lesson,
+  { seeds = lesson.seeds, quick = false }: CheckOptions,
+): number[] {
+  return quick && kind === 'mutant' ? seeds.slice(index % seeds.length).slice(0, 1) : seeds
+}
+
+async function checkVariant(
+  host: LessonHost,
+  variant: Variant,
+  loaded: LoadedLesson,
+  options: CheckOptions & { seeds: number[] },
+  runtime: SandboxRuntime,
+): Promise<VariantReport> {
+  const { lesson } = loaded
+  const started = performance.now()
+  const request = {
+    run: runRequest(variant.files, await host.withPackages(variant.files, variant.lab), lesson.seeds[0] ?? 1),
+    checks: lesson.checks,
+    seeds: options.seeds,
+    ...(options.only === undefined ? {} : { only: options.only }),
+  }
+  const found = await (options.results ?? noCache)(
+    { lesson: host.id, ...request, run: { ...request.run, runId: '' } },
+    host.world,
+    (outside) => (options.run ?? runChecks)(runtime, request, outside),
+  )
+  const { verdict, logs } = found.value
+  const judged =
+    options.fix && !options.isFurtherVariant
+      ? await fixMutant(host, variant, verdict)
+      : narrow(variant, verdict, options)
+  const { guards, problems } = await guardsOf(host, variant, loaded, verdict, options)
+  const logOf: LogOf = (result) => logs.get(logKey(result)) ?? ''
+  const report = reportOf(
+    judged,
+    withGuards(verdict, guards),
+    logOf,
+    lesson.points,
+    options,
+    performance.now() - started,
+  )
+  const ok = report.ok && problems.length === 0
+  if (ok) found.keep()
+  return { ...report, ok, problems: [...report.problems, ...problems], cached: found.isCached }
+}
+
+/** Only the starter on the lesson's own seeds can tell whether the guards are right. */
+async function guardsOf(
+  files: LessonHost,
+  { kind, source }: Variant,
+  { lesson, drawn }: LoadedLesson,
+  verdict: Verdict,
+  { seeds, only, fix = false }: CheckOptions,
+): Promise<{ guards: string[] | undefined; problems: string[] }> {
+  const { guards } = lesson
+  const hasOwnSeeds = String(seeds?.toSorted()) === String(lesson.seeds.toSorted())
+  // A starter that passes everything is a problem of its own.
+  const isSolved = only === undefined && verdict.results.every(({ outcome }) => outcome === 'passed')
+  if (guards === undefined || kind !== 'starter' || !hasOwnSeeds || isSolved) return { guards, problems: [] }
+  return checkGuards(files, guards, verdict, { source, fix, mayHaveMore: only !== undefined || drawn !== undefined })
+}
+
+/** Reports a variant whose sandbox was lost while it was checked. */
+function lostReport({ kind, name }: Variant, reason: string): VariantReport {
+  return {
+    kind,
+    name,
+    ok: false,
+    broken: true,
+    summary: 'could not be checked',
+    problems: [reason],
+    points: 0,
+    pointsMax: 0,
+    wallMs: 0,
+    results: [],
+  }
+}
+
+/**
+ * If only some checks ran (-k), a mutant can fail only those. The hint may belong to one that did not run, so it is
+ * then not required.
+ */
+function narrow(variant: Variant, verdict: Verdict, { only }: CheckOptions): Variant {
+  if (only === undefined) return variant
+  const ran = new Set(verdict.results.map(nameOf))
+  const fails = variant.fails.filter((name) => ran.has(name))
+  return { ...variant, fails, hint: fails.length === variant.fails.length ? variant.hint : '', partly: true }
+}
+
+function reportOf(
+  variant: Variant,
+  verdict: Verdict,
+  logOf: LogOf,
+  points: number,
+  options: CheckOptions,
+  wallMs: number,
+): VariantReport {
+  const { kind, name } = variant
+  const common = {
+    kind,
+    name,
+    points: verdict.points,
+    pointsMax: verdict.pointsMax,
+    wallMs: Math.round(wallMs),
+    results: verdict.results,
+  }
+  if (verdict.error !== '')
+    return { ...common, ok: false, broken: true, summary: 'the checks could not run', problems: [verdict.error] }
+  const judgement = judge(variant, verdict, logOf)
+  if (kind === 'solution' && options.only === undefined && verdict.pointsMax !== points) {
+    judgement.problems.push(
+      `${variant.source}: points: ${points}, but its checks are worth ${verdict.pointsMax}; write points: ${verdict.pointsMax}`,
+    )
+  }
+  return { ...common, broken: false, ...judgement, ok: judgement.problems.length === 0 }
+}

@@ -1,0 +1,46 @@
+import { parseDocument } from 'yaml'
+import type { Verdict } from '../contract/grade.ts'
+import { isNotStarted } from './service-log.ts'
+import { failing, nameOf } from './results.ts'
+import type { Variant } from './variants.ts'
+import type { LessonFiles } from './lesson-host.ts'
+
+/** A placeholder that `check --fix` replaces with the hint that the checks show. */
+export const TO_FILL_IN = 'TODO'
+
+/**
+ * Writes the checks that the mutant fails into its mutant.yaml, if they are the same on every seed, and adds a hint if
+ * there is none yet. Returns the variant as the file now describes it.
+ */
+export async function fixMutant(files: LessonFiles, variant: Variant, { results }: Verdict): Promise<Variant> {
+  const bySeed = [...Map.groupBy(results, (result) => result.seed).values()].map((ofSeed) => [
+    ...new Set(failing(ofSeed).map(nameOf)),
+  ])
+  const [names = [], ...others] = bySeed
+  if (
+    variant.kind !== 'mutant' ||
+    names.length === 0 ||
+    !others.every((other) => isSameSet(other, names)) ||
+    results.some(isNotStarted)
+  )
+    return variant
+  const fails = isSameSet(names, variant.fails) ? variant.fails : names
+  const hint =
+    variant.hint === TO_FILL_IN
+      ? firstSentence(failing(results).find((result) => result.hint !== '')?.hint ?? '') || TO_FILL_IN
+      : variant.hint
+  if (fails === variant.fails && hint === variant.hint) return variant
+  const document = parseDocument(await files.read(variant.source))
+  const list = document.createNode(fails)
+  list.flow = true
+  document.set('fails', list)
+  document.set('hint', hint)
+  await files.write(variant.source, document.toString({ flowCollectionPadding: false }))
+  return { ...variant, fails, hint }
+}
+
+const isSameSet = (one: string[], other: string[]): boolean =>
+  one.length === other.length && one.every((name) => other.includes(name))
+
+/** A hint may be long. Its first sentence is enough to identify it. */
+const firstSentence = (hint: string): string => /^.*?[.?!](?=\s|$)/s.exec(hint)?.[0] ?? hint

@@ -1,0 +1,20 @@
+import type { CheckResult } from '../contract/grade.ts'
+import { failing } from './results.ts'
+
+/** A failed check as the page shows it to a learner. */
+export interface Read {
+  title: string
+  message: string
+  hint: string
+}
+
+/**
+ * Returns what learners with these results read: each failed check once, with the result of its first seed. A hidden
+ * check shows only its hint.
+ */
+export function learnerReads(results: CheckResult[]): Read[] {
+  return [...Map.groupBy(failing(results), ({ id }) => id).values()].map(([first]) => {
+    const { hidden, title, message, hint } = first!
+    return hidden ? { title: 'Hidden check', message: '', hint } : { title, message, hint }
+  })
+}

@@ -1,0 +1,96 @@
+import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
+import { commandsOf } from '../../checks/explore/decisions.ts'
+import { findingOf, type Coverage, type Failing } from '../../checks/explore/explore.ts'
+import { plural } from '../../lib/plural.ts'
+import type { Ns } from '../../lib/time.ts'
+import { bad, dim, mark, say, seconds, strong } from './print.ts'
+import { indent, plain } from '../../lib/terminal-text.ts'
+import { pointOfNoReturnJson } from './points-of-no-return.ts'
+
+export interface ExploreReport {
+  coverage: Coverage
+  failing: Failing[]
+  from: number
+  within: number
+  wallMs: number
+  pointsOfNoReturn: Map<Failing, PointOfNoReturn>
+}
+
+export const addUp = (parts: Coverage[]): Coverage =>
+  parts.reduce((a, b) => ({
+    run: a.run + b.run,
+    left: a.left + b.left,
+    wallMs: Math.max(a.wallMs, b.wallMs),
+    pruned: {
+      commuting: a.pruned.commuting + b.pruned.commuting,
+      silent: a.pruned.silent + b.pruned.silent,
+      seen: a.pruned.seen + b.pruned.seen,
+    },
+  }))
+
+const prunedOf = ({ pruned }: Coverage): number => pruned.commuting + pruned.silent + pruned.seen
+
+/** Returns the share of all branches within the bounds that have been run, or that cannot differ from one that has. */
+function shareOf(coverage: Coverage): number {
+  const covered = coverage.run + prunedOf(coverage)
+  return covered / (covered + coverage.left)
+}
+
+export function jsonOf({ coverage, failing, from, within, wallMs, pointsOfNoReturn }: ExploreReport): object {
+  return {
+    branches: coverage.run,
+    failing: failing.length,
+    pruned: coverage.pruned,
+    left: coverage.left,
+    covered: shareOf(coverage),
+    branches_per_s: Math.round((coverage.run / (wallMs / 1000)) * 10) / 10,
+    from_s: from / 1e9,
+    within_s: within / 1e9,
+    wall_ms: Math.round(wallMs),
+    list: failing.map((one) => ({
+      steps: one.deviations.map(({ t, words }) => ({ t_s: t / 1e9, what: words })),
+      broken: one.broken,
+      schedule: one.schedule,
+      ...(pointsOfNoReturn.has(one) ? { turning_point: pointOfNoReturnJson(pointsOfNoReturn.get(one)!) } : {}),
+    })),
+  }
+}
+
+const comeback = (after: Ns): string =>
+  after === 0 ? 'its kubelet restarts it' : `it comes back ${after / 1e6} ms later`
+
+/** Prints one failing branch: what breaks, and the steps that lead to it. */
+export function sayFailing({ deviations, broken }: Failing): void {
+  say(`${mark(false)} ${strong(plain(broken[0]!.message))}`)
+  if (deviations.length === 0) say('    without any crash or reordering')
+  for (const deviation of deviations) {
+    say(
+      `    ${dim(`${(deviation.t / 1e9).toFixed(6)} s`)}  ${plain(deviation.words)}${deviation.kind === 'crash' ? dim(`; ${comeback(deviation.restartAfter)}`) : ''}`,
+    )
+    for (const command of commandsOf(deviation))
+      if (command.type === 'delay') say(dim(`              delay connection ${command.conn} by ${command.ns / 1e6} ms`))
+  }
+}
+
+export function sayCoverage({ coverage, failing, wallMs }: ExploreReport, most: number): void {
+  const { commuting, silent, seen } = coverage.pruned
+  const findings = new Set(failing.map(findingOf)).size
+  const verdict = failing.length === 0 ? 'no failures' : bad(`${failing.length} fail (${plural(findings, 'finding')})`)
+  say(
+    `${mark(failing.length === 0)} ${strong(`${plural(coverage.run, 'branch').replace('branchs', 'branches')} in ${seconds(wallMs)}`)}, ${verdict}`,
+  )
+  say(
+    indent(
+      `covered: ${(shareOf(coverage) * 100).toFixed(1)} % of the possibilities within the limits; ${coverage.left} left${coverage.left > 0 ? ` (--most is ${most})` : ''}`,
+      '    ',
+    ),
+  )
+  say(
+    dim(
+      indent(
+        `skipped, because the result is the same: ${commuting} orders of messages to different services, ${silent} crashes after steps without a visible effect, ${seen} branches that reached a known state`,
+        '    ',
+      ),
+    ),
+  )
+}

@@ -1,0 +1,66 @@
+import type { CheckRequest, CheckResult } from '../../contract/grade.ts'
+import type { SandboxRuntime } from '../../contract/runtime.ts'
+import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
+import type { OutsideWorld } from '../../contract/world.ts'
+import { plural } from '../../lib/plural.ts'
+import { pointOfNoReturnText } from '../../views/reducers/point-of-no-return.ts'
+import { dim, say, strong } from './print.ts'
+import { indent, plain } from '../../lib/terminal-text.ts'
+import { Progress } from './search-progress.ts'
+import { isNotStarted } from '../../authoring/service-log.ts'
+
+interface Bisected {
+  check: CheckResult
+  found: PointOfNoReturn
+}
+
+/** `--bisect`: finds the point of no return of each failed check, on the first seed that fails it. */
+export async function bisectFailures(
+  runtime: SandboxRuntime,
+  request: CheckRequest,
+  results: readonly CheckResult[],
+  world: OutsideWorld | null,
+  isQuiet: boolean,
+): Promise<Bisected[]> {
+  const failed = results.filter((result) => result.outcome === 'failed' && !isNotStarted(result))
+  const bisected: Bisected[] = []
+  let tries = 0
+  const progress = new Progress(isQuiet, () => `Looking for the point of no return: ${plural(tries, 'run')}`)
+  for (const check of new Map(failed.toReversed().map((result) => [result.id, result])).values()) {
+    const found = await runtime.bisect(
+      { request, id: check.id, seed: check.seed },
+      {
+        tried: () => {
+          tries++
+          progress.tick()
+        },
+      },
+      world ?? undefined,
+    )
+    progress.clear()
+    if (found === null) continue
+    bisected.push({ check, found })
+    if (!isQuiet) sayPointOfNoReturn(`${check.title} (seed ${check.seed})`, found)
+  }
+  return bisected
+}
+
+export function sayPointOfNoReturn(title: string, found: PointOfNoReturn): void {
+  say(`${strong('Point of no return')} ${dim(plain(title))}`)
+  say(indent(plain(pointOfNoReturnText(found)), '    '))
+}
+
+/** Returns the result in the form of --json. */
+export function pointOfNoReturnJson(found: PointOfNoReturn): object {
+  const { outcome, moment, remedy, runs, isWhole } = found
+  return {
+    outcome,
+    text: pointOfNoReturnText(found),
+    t_s: moment === null ? null : moment.t / 1e9,
+    seq: moment?.event.seq ?? null,
+    event: moment?.event ?? null,
+    remedy,
+    runs,
+    whole: isWhole,
+  }
+}

@@ -1,0 +1,145 @@
+import type * as z from 'zod/mini'
+import type { LinkMoment } from '../../contract/link.ts'
+import { plural } from '../../lib/plural.ts'
+import { shellQuote } from '../../lib/shell-quote.ts'
+import type { BrowserName } from '../browser/browser.ts'
+import type { Difference } from '../../checks/explore/compare-logs.ts'
+import { describe, type Injected, type Schedule } from '../../checks/explore/schedule.ts'
+import { canonicalEvent } from '../../kernel/index.ts'
+import { bad, dim, mark, say, seconds, strong } from './print.ts'
+import { indent, plain } from '../../lib/terminal-text.ts'
+import type { seedRunSchema } from '../search/messages.ts'
+
+export type SeedRun = z.infer<typeof seedRunSchema>
+
+/** A failing seed, with the shortest schedule found for it. */
+export interface Failure {
+  run: SeedRun
+  injected: Injected[]
+  shrunk: boolean
+  schedule: Schedule | null
+  moment: LinkMoment | null
+}
+
+export interface Mismatch {
+  seed: number
+  hashes: [string, string]
+  difference: Difference | null
+}
+
+/** Where each seed was run again. */
+type Verified = 'process' | BrowserName
+const AGAIN: Record<Verified, string> = {
+  process: 'in a fresh process',
+  chromium: 'in Chromium',
+  firefox: 'in Firefox',
+}
+
+export interface SwarmReport {
+  seeds: number
+  failures: Failure[]
+  mismatches: Mismatch[]
+  verified: Verified | null
+  requests: number
+  source: string
+  wallMs: number
+}
+
+export function jsonOf({ seeds, failures, mismatches, verified, wallMs }: SwarmReport): object {
+  return {
+    seeds,
+    failures: failures.length,
+    mismatches: mismatches.length,
+    verified: verified !== null,
+    verified_in: verified,
+    wall_ms: Math.round(wallMs),
+    list: failures.map(({ run, injected, shrunk, schedule }) => ({
+      seed: run.seed,
+      hash: run.hash,
+      broken: run.broken,
+      faults: injected.map(describe),
+      drawn: run.injected.length,
+      shrunk,
+      schedule,
+    })),
+    differences: mismatches.map(({ seed, hashes, difference }) => ({ seed, hashes, first: difference })),
+  }
+}
+
+/** Prints the report. Seeds that fail in the same way are one finding, shown by the seed with the shortest schedule. */
+export function sayReport(
+  report: SwarmReport,
+  dir: string,
+  { request = [], kubectl = [], cluster }: { request?: string[]; kubectl?: string[]; cluster?: boolean } = {},
+): void {
+  const options = [
+    ...(cluster ? ['--cluster'] : []),
+    ...request.flatMap((one) => ['--request', one]),
+    ...kubectl.flatMap((one) => ['--kubectl', one]),
+  ]
+  const again = `faultline swarm ${[dir, ...options].map(shellQuote).join(' ')}`
+  const { failures, mismatches } = report
+  for (const [what, group] of Map.groupBy(failures, ({ run }) => `${run.broken[0]!.rule}: ${run.broken[0]!.subject}`))
+    sayGroup(what, group, again)
+  for (const mismatch of mismatches.slice(0, 5)) sayMismatch(mismatch)
+  if (mismatches.length > 5) say(dim(`  and ${mismatches.length - 5} more seeds with differences`))
+  const where = report.verified === null ? '' : AGAIN[report.verified]
+  const verified =
+    where === ''
+      ? ''
+      : mismatches.length === 0
+        ? `, all identical when run again ${where}`
+        : `, ${bad(`${mismatches.length} different when run again ${where}`)}`
+  const verdict =
+    failures.length === 0 ? 'no failures' : `${failures.length} ${failures.length === 1 ? 'fails' : 'fail'}`
+  say(
+    `${mark(failures.length + mismatches.length === 0)} ${strong(`${plural(report.seeds, 'seed')} in ${seconds(report.wallMs)}: ${verdict}`)}${verified}`,
+  )
+}
+
+const MAX_NAMED = 10
+
+/** Names the files of `--out`, and how to replay the first. `project`: null for a lesson, which `run` refuses. */
+export function sayWritten(files: string[], project: string | null, cluster = false): void {
+  const [first] = files
+  if (first === undefined) return
+  const more = files.length > MAX_NAMED ? ` and ${files.length - MAX_NAMED} more` : ''
+  say(dim(`  wrote ${plain(files.slice(0, MAX_NAMED).join(', '))}${more}`))
+  if (project === null) return
+  const words = [project, ...(cluster ? ['--cluster'] : []), '--schedule', first]
+  say(dim(`  replay one: faultline run ${plain(words.map(shellQuote).join(' '))}`))
+}
+
+function sayGroup(what: string, group: Failure[], again: string): void {
+  const best = group.reduce((a, b) => (cost(b) < cost(a) ? b : a))
+  const others = group.filter((failure) => failure !== best).map((failure) => failure.run.seed)
+  say(`${mark(false)} ${strong(plain(what))} ${dim(`(${plural(group.length, 'seed')})`)}`)
+  say(indent(bad(plain(best.run.broken[0]!.message)), '    '))
+  if (best.injected.length === 0) say('    without any fault')
+  else
+    say(
+      `    seed ${best.run.seed}, ${best.shrunk ? `${plural(best.injected.length, 'fault')} of the ${best.run.injected.length} drawn` : 'as drawn'}:`,
+    )
+  for (const injected of best.injected) say(`      ${plain(describe(injected))}`)
+  say(
+    dim(
+      `    run it again: ${plain(again)} --seeds ${best.run.seed}${others.length > 0 ? `; also ${others.slice(0, 12).join(', ')}${others.length > 12 ? ', ...' : ''}` : ''}`,
+    ),
+  )
+}
+
+/** Sorts shortened schedules first, then those with few faults. */
+const cost = ({ injected, shrunk }: Failure): number => injected.length + (shrunk ? 0 : 100)
+
+function sayMismatch({ seed, hashes, difference }: Mismatch): void {
+  say(
+    `${mark(false)} ${strong(`seed ${seed} gives a different log when run again`)} ${dim(`${hashes[0].slice(0, 12)} and ${hashes[1].slice(0, 12)}`)}`,
+  )
+  if (!difference) {
+    say('    two more runs gave identical logs, so the difference depends on what ran before')
+    return
+  }
+  say(`    the first difference is at event ${difference.seq}:`)
+  say(`      first    ${plain(difference.left ? canonicalEvent(difference.left) : 'no more events')}`)
+  say(`      again    ${plain(difference.right ? canonicalEvent(difference.right) : 'no more events')}`)
+}

@@ -1,0 +1,36 @@
+import type { Audience, LessonCard } from '../../contract/lesson.ts'
+import type { SiteVersions } from '../../contract/sitting.ts'
+import type { ServedPackage } from '../../lab/packages/site.ts'
+
+/**
+ * The course of a page that was built without one. `faultline build` writes it into the element #course of index.html.
+ * Files are named by their addresses beside the page; each is a module.
+ */
+export interface CourseInPage {
+  /** Changes whenever the course changes. */
+  version: string
+  /** What sittings record. */
+  versions?: SiteVersions
+  title: string
+  summary: string
+  audience?: Audience | undefined
+  cards: LessonCard[]
+  /** Addresses by lesson id. */
+  lessons: Record<string, string>
+  worlds: Record<string, string>
+  glossary: string | null
+  search: string | null
+  packages: ServedPackage[]
+}
+
+export const NO_COURSE: CourseInPage = {
+  version: '',
+  title: '',
+  summary: '',
+  cards: [],
+  lessons: {},
+  worlds: {},
+  glossary: null,
+  search: null,
+  packages: [],
+}

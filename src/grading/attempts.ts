@@ -1,0 +1,153 @@
+import type { Files } from '../contract/files.ts'
+import { servicesIn } from '../contract/folder.ts'
+import { gradedFiles } from '../contract/learner-files.ts'
+import { variantOf } from '../contract/variants.ts'
+import { withCurrentStarter } from '../course/lesson/earlier-editions.ts'
+import { overlay } from '../course/lesson/overlay.ts'
+import type { Decisions } from './decisions.ts'
+import { gradeKey, variantFor, type GradedLesson } from './grader.ts'
+import type { Catalogue } from './intake/catalogue.ts'
+import { askedOf, isSameText } from './intake/resemblance.ts'
+import type { Found } from './intake/sorting.ts'
+import type { Submission } from './intake/submissions.ts'
+import { someOf } from './intake/unused.ts'
+import type { Times } from './lateness/times.ts'
+import { timingsOf, type Timing, type Untimed } from './lateness/timing.ts'
+import type { Withheld } from './grading-yaml.ts'
+import type { Learner } from './roster/match-uploads.ts'
+import { wrongSeed } from './sitting.ts'
+
+/** A learner's attempt at one lesson, ready to be graded. */
+export interface Attempt extends Timing {
+  learner: Learner
+  lesson: string
+  submission: Submission
+  place: string
+  /** The lesson, in the variant that the files belong to. */
+  graded: GradedLesson
+  files: Files
+  /** The key of its grade. */
+  key: string
+  /** Why it cannot count; '' if it can. */
+  problem: string
+  /** How the submitted files became the graded ones, where that is not obvious. */
+  notes: string[]
+  /** Another lesson, whose starter the files seem to come from. */
+  resembles?: string
+}
+
+export interface Rules {
+  catalogue: Catalogue
+  lessons: ReadonlyMap<string, GradedLesson>
+  withheld: Withheld
+  decisions: Decisions
+  times: Times
+  randomRuns: number
+  trustsFileTimes: boolean
+}
+
+/** Prepares everything that the learners have submitted, lesson by lesson. Also returns notes for the instructor. */
+export async function attemptsOf(
+  learners: readonly Learner[],
+  rules: Rules,
+): Promise<{ attempts: Attempt[]; notes: string[] }> {
+  const all = learners.flatMap((learner) =>
+    learner.submissions.flatMap((submission) => submission.found.map((found) => ({ learner, submission, found }))),
+  )
+  const attempts: Attempt[] = []
+  const notes: string[] = []
+  for (const [lesson, own] of Map.groupBy(all, ({ found }) => found.lesson)) {
+    const prepared = own.map(({ learner, submission, found }) => ({ submission, ...prepare(learner, found, rules) }))
+    const timed = await timingsOf(
+      lesson,
+      prepared.map(({ untimed }) => untimed),
+      rules.withheld.policy(lesson),
+      rules.trustsFileTimes,
+    )
+    attempts.push(
+      ...prepared.map(({ untimed: _untimed, isPartial: _isPartial, ...attempt }, i) => ({
+        ...attempt,
+        ...timed.timings[i]!,
+      })),
+    )
+    const partial = prepared.filter(({ isPartial }) => isPartial).map(({ learner }) => learner.name)
+    notes.push(...timed.notes)
+    if (partial.length > 0)
+      notes.push(
+        `${lesson}: only some of the files that it asks for were submitted by ${someOf([...new Set(partial)], 10)}. Their pages say which are missing.`,
+      )
+  }
+  return { attempts, notes }
+}
+
+function prepare(
+  learner: Learner,
+  found: Found,
+  { lessons, catalogue, withheld, decisions, times, randomRuns }: Rules,
+): Omit<Attempt, keyof Timing | 'submission'> & { untimed: Untimed; isPartial: boolean } {
+  const { lesson: id, place } = found
+  const graded = variantFor(lessons.get(id)!, found.files)
+  const { lesson } = graded
+  const { extension, override, seed } = decisions.about(learner, id)
+  const submitted = withCurrentStarter(graded, found.files)
+  const asked = lesson.sitting ? [] : askedOf(lesson)
+  // A milestone requires no file by its name.
+  const missing = lesson.milestone ? [] : asked.filter((file) => !Object.hasOwn(found.files, file))
+  // A project with none of these files has been rearranged, and its Compose file says how.
+  const isPartial = missing.length > 0 && missing.length < asked.length
+  const given = missing.filter((file) => Object.hasOwn(lesson.start, file))
+  const files = overlay(Object.fromEntries(given.map((file) => [file, lesson.start[file]!])), servicesIn(submitted))
+  const seeds = withheld.policy(id).seeds && (seed === undefined ? {} : { [learner.name]: seed })
+  const problem = wrongSeed({ learner: learner.name, files }, seeds) || unknownVariant(lessons.get(id)!, found.files)
+
+  const renamed = asked.filter((file) => found.sources.has(file) && !`/${found.sources.get(file)}`.endsWith(`/${file}`))
+  const putBack = lesson.sitting
+    ? []
+    : gradedFiles(lesson, files).putBack.filter(
+        (file) => Object.hasOwn(files, file) && !isSameText(files[file], lesson.start[file]),
+      )
+  const notes = [
+    ...renamed.map((file) => `${found.sources.get(file)} was graded as ${file}.`),
+    ...(isPartial
+      ? [`Not submitted: ${someOf(missing)}.${given.length > 0 ? " The starter's version was used." : ''}`]
+      : []),
+    ...(putBack.length > 0
+      ? [`The lesson does not ask for changes to ${someOf(putBack)}, so its own version was used.`]
+      : []),
+  ]
+  const changed = Object.keys(found.files).filter(
+    (file) => (asked.includes(file) || file.endsWith('.py')) && !isSameText(submitted[file], lesson.start[file]),
+  )
+  const own = changed.filter((file) => Object.hasOwn(files, file) && !putBack.includes(file))
+  const recognised = lesson.sitting ? undefined : catalogue.recognised(found.files)
+  const untimed: Untimed = {
+    learner: learner.name,
+    found,
+    extension,
+    work: own.length > 0 ? own : Object.keys(found.files).filter((file) => lesson.sitting || asked.includes(file)),
+    listed: times.of(learner, id, found.bundle.upload.owner),
+    isLate: override?.late,
+    isSettled: override?.points !== undefined || override?.excused === true,
+  }
+  return {
+    learner,
+    lesson: id,
+    place,
+    graded,
+    files,
+    key: gradeKey(graded, files, problem, randomRuns),
+    problem,
+    notes,
+    untimed,
+    isPartial,
+    resembles: recognised === id ? undefined : recognised,
+  }
+}
+
+/** A few files may fit several variants of a lesson equally well, and would fail the checks of the wrong one. */
+function unknownVariant({ variants, lesson }: GradedLesson, files: Files): string {
+  if (!variants || Object.keys(lesson.start).every((file) => Object.hasOwn(files, file))) return ''
+  const lessons = variants.map((one) => one.lesson)
+  const isClear = variantOf(lessons, files) === lessons.length - 1 - variantOf(lessons.toReversed(), files)
+  return isClear ? '' : 'these files do not show which variant of the lesson they are for. Submit the whole project.'
+}

@@ -1,0 +1,41 @@
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
+import path from 'node:path'
+import type * as z from 'zod'
+import { messageOf } from '../../lib/error-message.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+
+/** Reads a text file, with or without a byte order mark. Returns null only if there is no such file. */
+export async function readText(file: string): Promise<string | null> {
+  try {
+    const bytes = await readFile(file)
+    return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes)
+  } catch (error) {
+    if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return null
+    throw new UsageError(`${file} cannot be read: ${messageOf(error)}`)
+  }
+}
+
+/** Returns null if there is no such file. If it is damaged, throws a UsageError that ends with `wayOut`. */
+export async function readJson<T>(file: string, schema: z.ZodType<T>, wayOut: string): Promise<T | null> {
+  const text = await readText(file)
+  if (text === null) return null
+  let value: unknown
+  try {
+    value = JSON.parse(text)
+  } catch {
+    throw new UsageError(`${file} is damaged: it is ${text.trim() === '' ? 'empty' : 'not complete JSON'}. ${wayOut}`)
+  }
+  const { data, error } = schema.safeParse(value)
+  if (!error) return data
+  const where = error.issues[0]!.path.join('.')
+  throw new UsageError(`${file} is damaged, or another kind of file${where && `: \`${where}\` is wrong`}. ${wayOut}`)
+}
+
+export const jsonText = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
+
+/** Writes the whole file or nothing: a truncated register would lose what was issued. */
+export async function writeWhole(file: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
+  await mkdir(path.dirname(file), { recursive: true })
+  await writeFile(`${file}.tmp`, content, { mode })
+  await rename(`${file}.tmp`, file)
+}

@@ -1,0 +1,46 @@
+import path from 'node:path'
+import * as z from 'zod'
+import { UsageError } from '../../contract/usage-error.ts'
+import { readJson } from './json-file.ts'
+
+/** What `certify` reads of the results.json that `grade` writes. */
+const sittingSchema = z.object({
+  passed: z.boolean(),
+  needed: z.number(),
+  /** The rules under which it was taken. Early results lack them. */
+  minutes: z.number().optional(),
+  pause: z.number().nullable().optional(),
+  skills: z.array(z.object({ name: z.string(), points: z.number(), pointsMax: z.number() })),
+})
+const rowSchema = z.object({
+  learner: z.string(),
+  /** Only if the name comes from a gradebook, a roster or a learning platform. */
+  person: z.object({ name: z.string(), email: z.string().optional(), id: z.string().optional() }).optional(),
+  lesson: z.string(),
+  points: z.number(),
+  pointsMax: z.number(),
+  evidence: z.string(),
+  attempts: z.array(z.object({ place: z.string().optional() })).default([]),
+  best: z.object({ grade: z.object({ sitting: sittingSchema.optional() }) }).nullish(),
+  /** Present if the instructor set the points. */
+  override: z.looseObject({}).nullish(),
+})
+const resultsSchema = z.object({
+  format: z.literal('faultline-grades'),
+  version: z.literal(1),
+  edition: z.string().default(''),
+  results: z.array(rowSchema),
+  similar: z.array(z.object({ lesson: z.string(), learners: z.array(z.string()), share: z.number() })).default([]),
+  ungraded: z
+    .array(z.object({ learner: z.string().nullish(), lesson: z.string().nullish(), problem: z.string() }))
+    .default([]),
+})
+export type Graded = z.infer<typeof rowSchema>
+export type ClassResults = z.infer<typeof resultsSchema>
+
+export async function readResults(folder: string): Promise<ClassResults> {
+  const grade = `npx faultline grade SUBMISSIONS --out ${folder}`
+  const results = await readJson(path.join(folder, 'results.json'), resultsSchema, `Write it again: ${grade}`)
+  if (results === null) throw new UsageError(`${folder} has no results.json. Grade first: ${grade}`)
+  return results
+}

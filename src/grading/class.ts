@@ -1,0 +1,151 @@
+import path from 'node:path'
+import type { Lesson } from '../contract/lesson.ts'
+import { loadLessons } from '../course/lesson/load.ts'
+import { problemText } from '../node/errors.ts'
+import { UsageError } from '../contract/usage-error.ts'
+import { plain } from '../lib/terminal-text.ts'
+import { warnOnce } from '../node/warnings.ts'
+import { attemptsOf, type Attempt, type Rules } from './attempts.ts'
+import { gradedLessons } from './course.ts'
+import { Decisions } from './decisions.ts'
+import { Catalogue } from './intake/catalogue.ts'
+import { readSubmissions } from './intake/submissions.ts'
+import { someOf, type Unused } from './intake/unused.ts'
+import { Times } from './lateness/times.ts'
+import { NOTHING_WITHHELD, readWithheld } from './grading-yaml.ts'
+import { layoutOf } from './roster/layout.ts'
+import { Learners, type Learner } from './roster/match-uploads.ts'
+import { Roster } from './roster/roster.ts'
+import { submittedLessons } from './standings.ts'
+import { readTable, type Table } from './table.ts'
+
+/** The files and folders that describe a class. */
+export interface ClassInputs {
+  course: string
+  lesson?: string
+  withheld?: string
+  gradebook?: string
+  roster?: string[]
+  times?: string[]
+  out: string
+  randomRuns: number
+  trustFileTimes?: boolean
+}
+
+/** A class as it is before any check has run. */
+export interface Class {
+  title: string
+  /** The course's lessons/. */
+  course: string
+  learners: Learner[]
+  attempts: Attempt[]
+  rules: Rules
+  gradebook: Table | undefined
+  unused: Unused[]
+  problems: string[]
+  notes: string[]
+}
+
+/**
+ * Reads the course, the tables and the submissions. Downloads are unpacked into `scratch`, which is not needed
+ * afterwards.
+ */
+export async function readClass(place: string, inputs: ClassInputs, scratch: string): Promise<Class> {
+  const { gradebook, rosters, timetables } = await readTables(inputs)
+  const course = await gradedLessons(inputs.course, inputs.lesson)
+  for (const problem of course.harmless) warnOnce(plain(`warning (grading goes on): ${problemText(problem)}`))
+  const beside = inputs.lesson === undefined ? [] : await lessonsBeside(course.folder)
+  const others = beside.filter(({ id }) => !course.ids.includes(id))
+  const ids = [...course.ids, ...others.map(({ id }) => id)]
+  const withheld = inputs.withheld === undefined ? NOTHING_WITHHELD : await readWithheld(inputs.withheld, ids)
+  const lessons = await course.with(withheld)
+
+  const given = [...lessons.values()].map(({ lesson }) => lesson)
+  const catalogue = new Catalogue(given, others, (id) => withheld.policy(id).column)
+  const projectFolders = new Set(
+    given.flatMap(({ start }) =>
+      Object.keys(start)
+        .filter((file) => file.includes('/'))
+        .map((file) => file.split('/')[0]!),
+    ),
+  )
+  const own = [inputs.out, inputs.withheld, inputs.gradebook, ...(inputs.roster ?? []), ...(inputs.times ?? [])].filter(
+    (file) => file !== undefined,
+  )
+  const { submissions, unused, ...intake } = await readSubmissions(place, catalogue, { projectFolders, scratch, own })
+  if (submissions.length === 0) {
+    const seen = unused.length === 0 ? '' : ` It has only ${someOf(unused.map((one) => `${one.place} (${one.why})`))}.`
+    throw new UsageError(
+      `${place} holds no submissions.${seen} Give the platform's download, or a folder with a folder or a file for each learner.`,
+    )
+  }
+
+  const roster = new Roster(rosters)
+  const learners = new Learners(submissions, roster)
+  const decisions = new Decisions(submittedLessons(learners.all, course.ids), withheld, learners)
+  const deadline = course.ids.map((id) => withheld.policy(id).due?.at).find((at) => at !== undefined)
+  const times = new Times(timetables, learners, catalogue.names, deadline)
+  const rules: Rules = {
+    lessons,
+    catalogue,
+    withheld,
+    decisions,
+    times,
+    randomRuns: inputs.randomRuns,
+    trustsFileTimes: inputs.trustFileTimes ?? false,
+  }
+  const { attempts, notes } = await attemptsOf(learners.all, rules)
+  const unlisted =
+    gradebook || rosters.length === 0 ? [] : learners.all.filter(({ person }) => !person).map(({ name }) => name)
+  return {
+    title: course.title,
+    course: course.folder,
+    learners: learners.all,
+    attempts,
+    rules,
+    gradebook,
+    unused,
+    problems: [...decisions.problems, ...(unlisted.length > 0 ? [notFound('roster', unlisted)] : [])],
+    notes: [
+      ...intake.notes,
+      ...learners.shared.map(
+        (name) => `Several learners are called ${name}. The results add a number or a login to the name.`,
+      ),
+      ...decisions.notes,
+      ...times.notes,
+      ...notes,
+    ],
+  }
+}
+
+export const notFound = (table: string, names: readonly string[]): string =>
+  `Not found for certain in the ${table}: ${names.join(', ')}. Name their files after an address, a login or a full name that it has, or give a --roster with a column that has these names.`
+
+/** Moodle's worksheet is a roster and a table of times, whichever option gives it. */
+async function readTables({
+  gradebook: file,
+  roster = [],
+  times = [],
+}: ClassInputs): Promise<{ gradebook?: Table; rosters: Table[]; timetables: Table[] }> {
+  const gradebook =
+    file === undefined ? undefined : await readTable(file, 'a gradebook that Moodle or Canvas has exported')
+  const rosters = [
+    ...(gradebook ? [gradebook] : []),
+    ...(await Promise.all(roster.map((one) => readTable(one, 'a roster')))),
+  ]
+  const timetables = await Promise.all(times.map((one) => readTable(one, 'a table of times')))
+  const isWorksheet = (table: Table): boolean => layoutOf(table).kind === 'worksheet'
+  const isNew = (table: Table): boolean =>
+    !rosters.some((other) => path.resolve(other.file) === path.resolve(table.file))
+  return {
+    gradebook,
+    rosters: [...rosters, ...timetables.filter((one) => isWorksheet(one) && isNew(one))],
+    timetables: [...rosters.filter(isWorksheet), ...timetables],
+  }
+}
+
+/** All lessons of the course that a lesson belongs to. They are not graded, so their problems do not matter. */
+async function lessonsBeside(folder: string): Promise<Lesson[]> {
+  const isCourse = path.basename(path.resolve(folder)) === 'lessons'
+  return isCourse ? (await loadLessons(folder)).map((loaded) => loaded.lesson) : []
+}

@@ -1,0 +1,56 @@
+import { Worker } from 'node:worker_threads'
+import { isSame, textsOf, type Files } from '../contract/files.ts'
+import { messageOf } from '../lib/error-message.ts'
+import type { GradedLesson } from './grader.ts'
+import type { Standing } from './results.ts'
+import type { Compared, Similar } from './similar.ts'
+
+/** The number of characters to compare of a learner's program. Nobody writes that many for a lesson. */
+const MOST = 300_000
+
+const programOf = (files: Files): string =>
+  Object.entries(textsOf(files))
+    .filter(([path]) => path.endsWith('.py'))
+    .map(([, text]) => text)
+    .join('\n')
+
+/**
+ * Collects the best attempt of each learner for comparison, lesson by lesson. `filesOf` returns the submitted files by
+ * the key of their grade.
+ */
+export function comparedOf(
+  standings: readonly Standing[],
+  lessons: ReadonlyMap<string, GradedLesson>,
+  filesOf: (key: string) => Files,
+): Compared[] {
+  return [...Map.groupBy(standings, ({ lesson }) => lesson)].map(([id, own]) => {
+    const {
+      lesson: { start, solution },
+      mistakes,
+    } = lessons.get(id)!
+    const handedIn = own.flatMap(({ learner, best }) => {
+      if (!best) return []
+      const changed = Object.entries(filesOf(best.key)).filter(([path, file]) => !isSame(file, start[path]))
+      return [{ learner, program: programOf(Object.fromEntries(changed)).slice(0, MOST) }]
+    })
+    return { lesson: id, given: [start, solution, ...mistakes].map(programOf), handedIn }
+  })
+}
+
+/** Finds similar submissions in all lessons. If the comparison fails, it prints a note; the grades are not affected. */
+export async function compare(compared: Compared[]): Promise<Similar[]> {
+  const worker = new Worker(new URL('./similar-worker.ts', import.meta.url), {
+    workerData: compared,
+    resourceLimits: { maxOldGenerationSizeMb: 2048 },
+  })
+  try {
+    return await new Promise<Similar[]>((resolve, reject) => {
+      worker.once('message', resolve).once('error', reject)
+    })
+  } catch (error) {
+    process.stderr.write(`The submissions could not be compared with each other: ${messageOf(error)}\n`)
+    return []
+  } finally {
+    await worker.terminate()
+  }
+}

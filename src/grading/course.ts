@@ -1,0 +1,96 @@
+import type { SourceProblem } from '../contract/lab.ts'
+import type { LoadedLesson } from '../contract/lesson.ts'
+import { textsOf, type Files } from '../contract/files.ts'
+import { lessonsFolder } from '../course/lesson/course.ts'
+import { filesWith } from '../course/lesson/variants.ts'
+import { loadLessons, loadWorld, readFiles } from '../course/lesson/load.ts'
+import { isSitting } from '../course/sitting/plan.ts'
+import { editionsOf } from './editions/course.ts'
+import { UsageError } from '../contract/usage-error.ts'
+import { loadNamed, openCourse, problemsUnder, withoutRepeats } from '../node/find-lessons.ts'
+import { readLock } from '../node/kit.ts'
+import { faultlineVersion } from '../node/versions.ts'
+import { digest, type GradedLesson } from './grader.ts'
+import type { Withheld } from './grading-yaml.ts'
+
+export interface GradedLessons {
+  /** The title in course.yaml; '' if there is none. */
+  title: string
+  /** The course's lessons/. */
+  folder: string
+  /** [D9] Mistakes in the course that do not affect grading, such as a dead link. */
+  harmless: SourceProblem[]
+  ids: string[]
+  with(withheld: Withheld): Promise<Map<string, GradedLesson>>
+}
+
+/**
+ * Loads the lessons to grade: all of a course, or one. Checks the withheld parts against the lessons' names, then adds
+ * them. `usage`: how the command is given a course.
+ */
+export async function gradedLessons(
+  course: string,
+  only: string | undefined,
+  usage = '--course COURSE',
+): Promise<GradedLessons> {
+  const loaded = only === undefined ? await loadLessons(openCourse(course).folder) : [await loadNamed(only, course)]
+  if (loaded.length === 0)
+    throw new UsageError(`${course} holds no lessons. Give the folder that has lessons/ in it: ${usage}.`)
+  const folderOf = (id: string): string => loaded.find(({ lesson }) => lesson.id === id)!.folder
+  for (const { lesson, folder, fatal } of loaded)
+    if (fatal.length > 0) throw new UsageError(`the lesson ${lesson.id} is broken:`, problemsUnder(folder, fatal))
+  const grader = [await faultlineVersion(), await readLock()]
+  const graded = async (loaded: LoadedLesson, withheld: Withheld): Promise<[string, GradedLesson]> => {
+    const { variants } = loaded
+    if (!variants) return [loaded.lesson.id, await gradedOne(loaded, withheld)]
+    const all = await Promise.all(variants.map((one) => gradedOne(one, withheld)))
+    // What learners of one variant have got is no sign of copying either.
+    const given = variants.flatMap(({ lesson: { start, solution } }) => [start, solution])
+    return [loaded.lesson.id, { ...all[0]!, mistakes: [...all[0]!.mistakes, ...given], variants: all }]
+  }
+  const gradedOne = async (
+    { lesson, mutants, drawn, chosenBy, earlier = [] }: LoadedLesson,
+    withheld: Withheld,
+  ): Promise<GradedLesson> => {
+    const more = withheld.checks(lesson.id)
+    const checks = { ...lesson.checks, ...(drawn ? textsOf(filesWith(more, drawn)) : more) }
+    const seeds = [...new Set([...lesson.seeds, ...withheld.seeds])]
+    const world = await loadWorld(folderOf(lesson.id))
+    const { id, start, solution, points, guards, sitting, minutes } = lesson
+    const scripts = world && (await scriptsIn(folderOf(id)))
+    const sat = isSitting(lesson) ? { editions: await editionsOf(lesson, chosenBy ?? folderOf(id)) } : {}
+    return {
+      ...sat,
+      lesson: { ...lesson, checks },
+      seeds,
+      world,
+      earlier,
+      mistakes: [...mutants.map(({ overlay }) => overlay), ...earlier.map((edition) => edition.start)],
+      digest: digest([
+        grader,
+        id,
+        start,
+        solution,
+        checks,
+        seeds,
+        points,
+        guards,
+        scripts,
+        sitting && [sitting, minutes, sat],
+      ]),
+    }
+  }
+  return {
+    title: loaded[0]!.lesson.course ?? '',
+    folder: loaded[0]!.chosenBy ?? lessonsFolder(loaded[0]!.folder),
+    harmless: withoutRepeats(loaded.flatMap(({ folder, problems }) => problemsUnder(folder, problems))),
+    ids: loaded.map(({ lesson }) => lesson.id),
+    with: async (withheld) => new Map(await Promise.all(loaded.map((one) => graded(one, withheld)))),
+  }
+}
+
+/** A lesson's world.ts, and the files that it may import. */
+async function scriptsIn(folder: string): Promise<Files> {
+  const files = Object.entries(await readFiles(folder, []))
+  return Object.fromEntries(files.filter(([file]) => /\.(m?[jt]s|json)$/.test(file)))
+}

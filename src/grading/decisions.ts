@@ -1,0 +1,56 @@
+import { UsageError } from '../contract/usage-error.ts'
+import type { Deadline, Override, Withheld } from './grading-yaml.ts'
+import type { Learner, Learners } from './roster/match-uploads.ts'
+
+/** What grading.yaml says about one learner in one lesson. */
+export interface Decision {
+  extension?: Deadline
+  override?: Override
+  overridePlace?: string
+  seed?: number
+}
+
+/** [GR5] Finds the learners whom grading.yaml names. */
+export class Decisions {
+  /** Overrides that had no effect. */
+  readonly problems: string[] = []
+  /** Extensions that had none. Their learners may simply not have submitted yet. */
+  readonly notes: string[] = []
+  readonly #byLearner = new Map<Learner, Map<string, Decision>>()
+
+  constructor(lessons: readonly string[], withheld: Withheld, learners: Learners) {
+    for (const lesson of lessons) {
+      const { extensions, overrides, seeds = {}, placeOf } = withheld.policy(lesson)
+      const decide = (section: string, name: string, decision: Decision, unknown: string[]): void => {
+        const place = placeOf(section, name)
+        const [learner, ...others] = learners.named(name)
+        if (!learner)
+          return void unknown.push(
+            `${place}: nobody in the class is called ${name}, so this line has no effect. Use a name from the report, or give the class with --roster.`,
+          )
+        if (others.length > 0)
+          throw new UsageError(
+            `${place}: ${name} could be any of ${[learner, ...others].map((one) => one.name).join(', ')}. Write one of these.`,
+          )
+        const before = this.about(learner, lesson)
+        if (Object.keys(decision).some((key) => key in before))
+          throw new UsageError(
+            `${place}: ${name} is ${learner.name}, who is already listed under \`${section}\`. Keep one of the two.`,
+          )
+        this.#byLearner.set(
+          learner,
+          (this.#byLearner.get(learner) ?? new Map<string, Decision>()).set(lesson, { ...before, ...decision }),
+        )
+      }
+      for (const [name, extension] of Object.entries(extensions)) decide('extensions', name, { extension }, this.notes)
+      for (const [name, override] of Object.entries(overrides))
+        decide('overrides', name, { override, overridePlace: placeOf('overrides', name) }, this.problems)
+      // A candidate without a seed is reported when their sitting is graded.
+      for (const [name, seed] of Object.entries(seeds)) decide('seeds', name, { seed }, [])
+    }
+  }
+
+  about(learner: Learner, lesson: string): Decision {
+    return this.#byLearner.get(learner)?.get(lesson) ?? {}
+  }
+}

@@ -1,0 +1,130 @@
+import * as z from 'zod'
+import { sha256 } from '../node/system/files.ts'
+import { filesSchema, type Files } from '../contract/files.ts'
+import { UsageError } from '../contract/usage-error.ts'
+import { readLock } from '../node/kit.ts'
+import { courseVersion, faultlineVersion } from '../node/versions.ts'
+import { gradedLessons } from './course.ts'
+import { Grader, variantFor, type Grade } from './grader.ts'
+import { NOTHING_WITHHELD, WITHHELD_CHECKS } from './grading-yaml.ts'
+
+const versionsSchema = z.object({ faultline: z.string(), course: z.string() })
+export type Versions = z.infer<typeof versionsSchema>
+
+/** The evidence for a result. With it and the course, anybody can run the checks again. It has no withheld checks. */
+const evidenceSchema = z.object({
+  format: z.literal('faultline-evidence'),
+  version: z.literal(1),
+  lesson: z.string(),
+  /** What the work was graded with. Early evidence lacks it. */
+  versions: versionsSchema.optional(),
+  /** A digest of the versions of the sandbox's packages. With others, the same program may write a different log. */
+  sandbox: z.string(),
+  files: filesSchema,
+  checks: z.array(z.object({ id: z.string(), seed: z.int(), outcome: z.string(), hash: z.string() })),
+})
+type Evidence = z.infer<typeof evidenceSchema>
+
+/** The same arguments give the same text. A badge names it by its SHA-256. */
+export async function evidenceText(
+  lesson: string,
+  files: Files,
+  { checks, sitting }: Grade,
+  seeds: readonly number[],
+  versions?: Versions,
+): Promise<string> {
+  const known = checks
+    .filter(({ id, seed }) => !id.startsWith(WITHHELD_CHECKS) && (sitting !== undefined || seeds.includes(seed)))
+    .map(({ id, seed, outcome, hash }) => ({ id, seed, outcome, hash }))
+  const evidence: Evidence = {
+    format: 'faultline-evidence',
+    version: 1,
+    lesson,
+    versions: versions && { faultline: versions.faultline, course: versions.course },
+    sandbox: sha256(await readLock()),
+    files,
+    checks: known,
+  }
+  return `${JSON.stringify(evidence)}\n`
+}
+
+/** Undoes what Git or an editor may do to evidence, such as new line endings. Returns null if the text is not JSON. */
+export function asWritten(text: string): string | null {
+  try {
+    return `${JSON.stringify(JSON.parse(text))}\n`
+  } catch {
+    return null
+  }
+}
+
+/** `repeated`: every check had the same outcome. `sameLogs`: and the same log, which an update may change. */
+export interface Replay {
+  repeated: boolean
+  sameLogs: boolean
+  message: string
+}
+
+/** Runs the checks of some evidence again. */
+export async function replay(text: string, course: string): Promise<Replay> {
+  const evidence = evidenceSchema.safeParse(JSON.parse(text)).data
+  if (!evidence) {
+    return { repeated: false, sameLogs: false, message: 'This evidence needs a newer version of Faultline.' }
+  }
+  const { lesson, checks } = evidence
+  const failed = async (why: string): Promise<Replay> => ({
+    repeated: false,
+    sameLogs: false,
+    message: `${lesson}: ${why.replace(/[.:]$/, '')}. ${await versionsText(evidence, course)}`,
+  })
+  const again = await gradeAgain(evidence, course)
+  if (typeof again === 'string') return failed(again)
+  if (again.checks.length === 0) return failed(`the checks could not run: ${again.problem}`)
+  const pairs = checks.map((old) => ({
+    old,
+    now: again.checks.find(({ id, seed }) => id === old.id && seed === old.seed),
+  }))
+  const changes = new Set(
+    pairs
+      .filter(({ old, now }) => now?.outcome !== old.outcome)
+      .map(({ old, now }) => `${old.id} (${old.outcome} then, ${now?.outcome ?? 'not run'} now)`),
+  )
+  if (changes.size > 0) return failed(`the outcome differs for ${[...changes].join(', ')}`)
+  const [what, logs] = again.sitting ? ['the sitting was played', 'log'] : ['the checks were run', 'logs']
+  const sameLogs = pairs.every(({ old, now }) => now?.hash === old.hash)
+  const rest = sameLogs
+    ? ` and the same ${logs}.`
+    : `. Only the ${logs} changed. ${await versionsText(evidence, course)}`
+  return { repeated: true, sameLogs, message: `${lesson}: ${what} again, with the same result${rest}` }
+}
+
+/** Returns the grade, or why there is none. */
+async function gradeAgain({ lesson, files }: Evidence, course: string): Promise<Grade | string> {
+  const grader = new Grader()
+  try {
+    const graded = (await (await gradedLessons(course, undefined)).with(NOTHING_WITHHELD)).get(lesson)
+    if (!graded) return `the course in ${course} has no such lesson. Give the right one with --course`
+    return await grader.grade(variantFor(graded, files), files, '', {
+      seconds: 300,
+      ended: new AbortController().signal,
+    })
+  } catch (error) {
+    if (error instanceof UsageError) return error.message
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
+      return `there is no course in ${course}. Give it with --course`
+    }
+    throw error
+  } finally {
+    grader.dispose()
+  }
+}
+
+/** Tells the reader what to install to get the same run. */
+async function versionsText({ versions, sandbox }: Evidence, course: string): Promise<string> {
+  if (!versions) {
+    const packages = sandbox === sha256(await readLock()) ? '' : ", and the sandbox's packages have changed since"
+    return `The evidence was made before Faultline recorded versions${packages}.`
+  }
+  const now = { faultline: await faultlineVersion(), course: await courseVersion(course).catch(() => 'unknown') }
+  const named = (one: Versions): string => `Faultline ${one.faultline} and course version ${one.course}`
+  return `It was graded with ${named(versions)}; you have ${named(now) === named(versions) ? 'the same' : named(now)}.`
+}

@@ -1,0 +1,28 @@
+import { unzipSync } from 'fflate'
+import { zipOf } from '../../node/archive/zip.ts'
+import { csvIn, type Cell } from '../csv.ts'
+import type { Table } from '../table.ts'
+
+export const GRADEBOOK_FILES = ['gradebook.csv', 'gradebook.xlsx'] as const
+
+/**
+ * Writes a gradebook in the form in which it came. A workbook also gets a CSV file, the only kind that Canvas and
+ * Moodle import.
+ */
+export async function gradebookFiles(
+  { dialect, sheet }: Table,
+  rows: readonly Cell[][],
+): Promise<Record<string, string | Uint8Array>> {
+  const [csv, xlsx] = GRADEBOOK_FILES
+  if (sheet === undefined) return { [csv]: csvIn(dialect, rows) }
+  const { default: writeWorkbook } = await import('write-excel-file/node')
+  const workbook = await writeWorkbook(
+    rows.map((row) => row.map((cell) => (cell === '' ? null : cell))),
+    { sheet },
+  ).toBuffer()
+  return { [csv]: csvIn(dialect, rows), [xlsx]: repacked(workbook) }
+}
+
+/** Gives the files in a workbook a fixed time, so that the same grades give the same bytes. */
+const repacked = (workbook: Uint8Array): Uint8Array =>
+  zipOf(Object.fromEntries(Object.entries(unzipSync(workbook)).sort(([a], [b]) => (a < b ? -1 : 1))))

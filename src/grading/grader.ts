@@ -1,0 +1,306 @@
+import { messageOf } from '../lib/error-message.ts'
+import { sha256 } from '../node/system/files.ts'
+import { isSame, type Files } from '../contract/files.ts'
+import { GRADED_RUNS, type CheckRequest, type CheckResult, type StartFailure, type Verdict } from '../contract/grade.ts'
+import { passedOnEverySeed, withGuards } from '../contract/guards.ts'
+import { gradedFiles, gradedLab } from '../contract/learner-files.ts'
+import { starterOf } from '../contract/milestones.ts'
+import type { Lab } from '../contract/lab.ts'
+import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
+import type { SandboxRuntime } from '../contract/runtime.ts'
+import { variantOf } from '../contract/variants.ts'
+import type { OutsideWorld } from '../contract/world.ts'
+import { readLab } from '../lab/read-lab.ts'
+import { overlay } from '../course/lesson/overlay.ts'
+import { isSitting } from '../course/sitting/plan.ts'
+import { minutesText } from '../course/sitting/action-text.ts'
+import type { Editions } from './editions/course.ts'
+import { problemText } from '../node/errors.ts'
+import { UsageError } from '../contract/usage-error.ts'
+import { projectIn } from '../node/read-folder.ts'
+import { withPackages } from '../node/packages/provide.ts'
+import { runRequest } from '../runtime/run-request.ts'
+import { createProcessRuntime, isOverLimit } from '../node/sandbox/index.ts'
+import { guardsAmong, hasUnlistedGuards, ONLY_WITHHELD } from './guards.ts'
+import { replayOf, type Replayed } from './sitting.ts'
+
+/**
+ * The grade of a set of files for a lesson. It depends only on the files, the lesson and the seeds, so it can be
+ * cached.
+ */
+export interface Grade {
+  points: number
+  pointsMax: number
+  /** Why no check could run; '' if they ran. */
+  problem: string
+  /**
+   * [G22] The problem says nothing about the learner's work, so the 0 in `points` is no grade. Code that hangs or uses
+   * up its limits does get 0.
+   */
+  isUngraded?: true
+  /** The machine failed, and another attempt may succeed: this grade must not be cached. It is also `isUngraded`. */
+  isTransient?: true
+  /** The time limit in seconds, if the checks were stopped at it. With a higher limit, the grade may differ. */
+  stoppedAfter?: number
+  /** [G21] Set if checks failed because a service did not start. */
+  notStarted?: StartFailure & { message: string }
+  checks: GradedCheck[]
+  /** For a drill or an exam, whose marks are also among `checks`. */
+  sitting?: Replayed
+}
+/** [G23] A guard has 0 `points`, and takes `cost` off the grade if it fails. */
+export type GradedCheck = Pick<
+  CheckResult,
+  'id' | 'title' | 'seed' | 'outcome' | 'points' | 'guard' | 'cost' | 'hidden' | 'message' | 'hint' | 'hash'
+>
+
+export interface GradedLesson extends Pick<LoadedLesson, 'earlier'> {
+  /** The lesson as it is graded: its checks include the withheld ones. */
+  lesson: Lesson
+  seeds: number[]
+  world: OutsideWorld | null
+  /** The lesson's wrong solutions. Learners make these mistakes independently, so they are not signs of copying. */
+  mistakes: Files[]
+  /** For a drill or an exam: the editions under which it may have been taken. */
+  editions?: Editions
+  /** All variants of the lesson, if it has several. */
+  variants?: GradedLesson[]
+  /** A digest of everything that a grade depends on, except the submitted files. */
+  digest: string
+}
+
+/** The variant of the lesson that these files belong to. */
+export const variantFor = (graded: GradedLesson, files: Files): GradedLesson =>
+  graded.variants
+    ? graded.variants[
+        variantOf(
+          graded.variants.map(({ lesson }) => lesson),
+          files,
+        )
+      ]!
+    : graded
+
+export const digest = (value: unknown): string => sha256(JSON.stringify(value))
+
+/** Equal keys mean equal grades. `problem`: why the submission could not be read. */
+export const gradeKey = (graded: GradedLesson, files: Files, problem: string, randomRuns = GRADED_RUNS): string =>
+  digest([graded.digest, problem, Object.entries(files), ...(randomRuns === GRADED_RUNS ? [] : [randomRuns])])
+
+/**
+ * `seconds`: the wall-clock time after which grading is stopped. Aborting `ended` also stops it. `randomRuns`: as in a
+ * CheckRequest.
+ */
+export interface GradeLimits {
+  seconds: number
+  randomRuns?: number
+  ended: AbortSignal
+}
+
+/** A run with random faults takes about a third of a second on one core, and a busy machine needs longer. */
+const SECONDS_A_RUN = 1
+/** A minute of a sitting takes about two seconds to play again. */
+const SECONDS_A_MINUTE = 15
+
+/** How long the checks of a submission may take: those that make many runs with random faults get time for each. */
+export function secondsFor(
+  { lesson, seeds }: Pick<GradedLesson, 'lesson' | 'seeds'>,
+  { seconds, randomRuns = GRADED_RUNS }: Pick<GradeLimits, 'seconds' | 'randomRuns'>,
+): number {
+  const checks = Object.values(lesson.checks).reduce((sum, text) => sum + text.split('.random_faults(').length - 1, 0)
+  return (
+    seconds +
+    (lesson.sitting ? lesson.minutes * SECONDS_A_MINUTE : 0) +
+    checks * seeds.length * randomRuns * SECONDS_A_RUN
+  )
+}
+
+type NoPoints = (problem: string, why: Pick<Grade, 'isUngraded' | 'isTransient' | 'stoppedAfter'>) => Grade
+const noPoints =
+  ({ lesson }: GradedLesson): NoPoints =>
+  (problem, why) => ({ points: 0, pointsMax: lesson.points, problem, ...why, checks: [] })
+const UNGRADED = { isUngraded: true } as const
+const TRANSIENT = { isUngraded: true, isTransient: true } as const
+
+/** The machine lacks something that the lesson needs. */
+class MachineFailure extends UsageError {}
+
+const wordsOf = ({ message, problems }: UsageError): string =>
+  [message, ...problems.map((problem) => problemText(problem))].join('\n')
+
+/** The withheld checks that each lesson's starter passes. The graders of a process share them. */
+const passedByStarter = new WeakMap<GradedLesson, string[]>()
+
+/**
+ * The number of submissions that a sandbox grades before it is replaced. It caches what submissions have in common, up
+ * to a limit.
+ */
+const MOST = 100
+
+/**
+ * Grades submissions one after another. The sandbox's process is reused, with its interpreters, a judge that has
+ * already collected the checks, and the behaviour of the lesson's own services. The learner's services run in a
+ * separate thread, which ends with the submission.
+ */
+export class Grader {
+  #runtime: SandboxRuntime | null = null
+  #graded = 0
+
+  /** `files`: the submitted files. `unreadable`: why they could not be read, or ''. */
+  async grade(graded: GradedLesson, files: Files, unreadable: string, limits: GradeLimits): Promise<Grade> {
+    const none = noPoints(graded)
+    if (unreadable !== '') return none(unreadable, UNGRADED)
+    if (hasUnlistedGuards(graded.lesson) && !passedByStarter.has(graded)) {
+      const { problem, isUngraded, isTransient, checks } = await this.#grade(
+        graded,
+        starterOf(graded.lesson),
+        limits,
+        ONLY_WITHHELD,
+      )
+      const why = isUngraded && !isTransient ? UNGRADED : TRANSIENT
+      if (problem !== '') return none(`the withheld checks could not run on the starter: ${problem}`, why)
+      passedByStarter.set(graded, passedOnEverySeed(checks))
+    }
+    return this.#grade(graded, files, limits)
+  }
+
+  /** `only`: as in a CheckRequest. */
+  async #grade(graded: GradedLesson, files: Files, limits: GradeLimits, only?: string): Promise<Grade> {
+    const none = noPoints(graded)
+    let judge: Judge
+    try {
+      judge = await judgeOf(graded, files, { randomRuns: limits.randomRuns ?? GRADED_RUNS, ...(only && { only }) })
+    } catch (error) {
+      if (error instanceof MachineFailure) return none(error.message, TRANSIENT)
+      if (error instanceof UsageError) return none(wordsOf(error), UNGRADED)
+      throw error
+    }
+    const isNew = this.#graded === 0
+    const time = { ...limits, seconds: secondsFor(graded, limits) }
+    const given = await this.#run(judge, none, time)
+    // An earlier submission may have caused the problem. In a new sandbox, only this one can.
+    return given.problem === '' || isNew || limits.ended.aborted ? given : this.#run(judge, none, time)
+  }
+
+  /** After any problem, the sandbox is not used again. */
+  async #run(judge: Judge, none: NoPoints, { seconds, ended }: GradeLimits): Promise<Grade> {
+    const runtime = (this.#runtime ??= createProcessRuntime({ hasGuests: true }))
+    const late = Promise.withResolvers<Grade>()
+    const stop = (): void =>
+      late.resolve(
+        none(`the checks were stopped after ${seconds} s`, ended.aborted ? TRANSIENT : { stoppedAfter: seconds }),
+      )
+    const timer = setTimeout(stop, seconds * 1000)
+    ended.addEventListener('abort', stop)
+    try {
+      const judged = judge(runtime).catch((error: unknown) =>
+        none(messageOf(error), isOverLimit(messageOf(error)) ? {} : TRANSIENT),
+      )
+      const given = await Promise.race([judged, late.promise])
+      if (given.problem !== '' || ++this.#graded === MOST) this.dispose()
+      return given
+    } finally {
+      clearTimeout(timer)
+      ended.removeEventListener('abort', stop)
+    }
+  }
+
+  dispose(): void {
+    this.#runtime?.dispose()
+    this.#runtime = null
+    this.#graded = 0
+  }
+}
+
+type Judge = (runtime: SandboxRuntime) => Promise<Grade>
+
+async function judgeOf(
+  graded: GradedLesson,
+  files: Files,
+  options: Pick<CheckRequest, 'randomRuns' | 'only'>,
+): Promise<Judge> {
+  const { lesson, world } = graded
+  if (isSitting(lesson)) {
+    const replay = await replayOf(lesson, files, world, graded.editions)
+    return async (runtime) => gradeOfSitting(await replay(runtime))
+  }
+  const request = { ...(await requestOf(graded, files)), ...options }
+  return async (runtime) => {
+    const verdict = await runtime.check(request, { result: () => {}, log: () => {} }, world ?? undefined)
+    return gradeOf(lesson, withGuards(verdict, guardsAmong(verdict.results, lesson, passedByStarter.get(graded) ?? [])))
+  }
+}
+
+const gradeOfSitting = (sitting: Replayed): Grade => ({
+  points: sitting.points,
+  pointsMax: sitting.pointsMax,
+  problem: '',
+  sitting,
+  checks: sitting.marks.map(({ id, title, skill, points, pointsMax, message, moments }) => ({
+    id,
+    title: `${skill}: ${title}`,
+    seed: sitting.seed,
+    outcome: points === pointsMax ? 'passed' : 'failed',
+    points: pointsMax,
+    hidden: false,
+    hint: '',
+    hash: sitting.hash,
+    message: [message, ...moments.map(({ t, words }) => `(${minutesText(t)}) ${words}`)].join(' '),
+  })),
+})
+
+function gradeOf(lesson: Lesson, { points, pointsMax, error, results }: Verdict): Grade {
+  const checks = results.map(gradedCheck)
+  // The judge runs none of the learner's code, so its failure is that of the checks or of the grader.
+  if (error !== '') return { points: 0, pointsMax: lesson.points, problem: error, ...UNGRADED, checks }
+  const dead = results.find(({ notStarted }) => notStarted)
+  const notStarted = dead && { ...dead.notStarted!, message: dead.message }
+  return { points, pointsMax, problem: '', ...(notStarted && { notStarted }), checks }
+}
+
+function gradedCheck({
+  id,
+  title,
+  seed,
+  outcome,
+  points,
+  guard,
+  cost,
+  hidden,
+  message,
+  hint,
+  hash,
+}: CheckResult): GradedCheck {
+  return { id, title, seed, outcome, points, ...(guard && { guard, cost }), hidden, message, hint, hash }
+}
+
+async function requestOf({ lesson, seeds }: GradedLesson, files: Files): Promise<CheckRequest> {
+  const project = projectIn('The submission', gradedFiles(lesson, files).files)
+  const learners = gradedLab(lesson, project.lab, readLab(files).lab)
+  // Uses only the packages of the lesson's own solution, so that no submission can make the grader fetch and run
+  // packages that it names.
+  const lab = await withPackages(null, overlay(lesson.start, lesson.solution), learners).catch((error: unknown) => {
+    throw error instanceof UsageError ? new MachineFailure(wordsOf(error)) : error
+  })
+  return {
+    run: runRequest(project.files, lab, seeds[0] ?? 1),
+    checks: lesson.checks,
+    seeds,
+    apart: untrusted(lesson, project.lab, learners, project.files),
+  }
+}
+
+/**
+ * Returns the services that run a file or command that is not the lesson's own. `given`: the lab as the lesson defines
+ * it.
+ */
+export function untrusted({ start }: Pick<Lesson, 'start'>, given: Lab, lab: Lab, files: Files): string[] {
+  return lab.services
+    .filter(({ name, context, command }) => {
+      const own = given.services.find((service) => service.name === name)
+      if (own?.context !== context || JSON.stringify(own.command) !== JSON.stringify(command)) return true
+      return Object.entries(files).some(
+        ([file, content]) => (context === '' || file.startsWith(`${context}/`)) && !isSame(content, start[file]),
+      )
+    })
+    .map(({ name }) => name)
+}

@@ -1,0 +1,198 @@
+import { readFile } from 'node:fs/promises'
+import path from 'node:path'
+import * as z from 'zod'
+import { bytesOf, textsOf, type Files } from '../contract/files.ts'
+import type { SourceProblem } from '../contract/lab.ts'
+import { nearest, listed } from '../lab/problems.ts'
+import { readFiles } from '../course/lesson/load.ts'
+import { readYaml } from '../course/lesson/yaml.ts'
+import { UsageError } from '../contract/usage-error.ts'
+import { decodeText } from './csv.ts'
+import { readTime } from './lateness/dates.ts'
+
+const deadline = z.string().transform((text, context): Deadline => {
+  const { clock = 0, offset } = readTime(text) ?? {}
+  if (offset === undefined)
+    context.addIssue('this is not a date with a time and a time zone, such as 2026-12-24 23:59+01:00')
+  return { at: clock - (offset ?? 0), offset: offset ?? 0 }
+})
+
+/** A number is refused, because 0.5 may mean 50% or 0.5%. */
+const percentage = z
+  .string({ error: 'write a percentage with its sign, such as 50%' })
+  .regex(/^(\d{1,2}([.,]\d+)?|100)\s?%$/, 'this is not a percentage from 0% to 100%, such as 50%')
+  .transform((text) => Number.parseFloat(text.replace(',', '.')) / 100)
+
+const overrideSchema = z.strictObject({
+  points: z
+    .number()
+    .min(0)
+    .optional()
+    .describe('The points that count instead of the calculated ones, without any penalty'),
+  late: z.boolean().optional().describe('Whether the work counts as late, whatever its time'),
+  excused: z.boolean().optional().describe('The learner gets no grade, and the lesson does not count in their total'),
+  comment: z.string().optional().describe('Shown to the learner, in the report and in the feedback'),
+})
+export type Override = z.infer<typeof overrideSchema>
+
+/** The instructor's rules and decisions for one lesson. */
+const lessonPolicy = z.strictObject({
+  due: deadline.optional().describe('The deadline, with its time zone: 2026-12-24 23:59+01:00'),
+  late: percentage
+    .optional()
+    .describe(
+      'What late work is worth, such as 50%; all of its points by default. With `penalty_per_day`, the least that it is worth',
+    ),
+  penalty_per_day: percentage.optional().describe('What late work loses for each started day, such as 10%'),
+  attempts: z.int().min(1).optional().describe('How many attempts count, the earliest first; all by default'),
+  extensions: z
+    .record(z.string(), deadline)
+    .default({})
+    .describe('Deadlines for single learners, by name, login or address'),
+  overrides: z
+    .record(z.string(), overrideSchema)
+    .default({})
+    .describe('Decisions about single learners, by name, login or address: `points`, `late`, `excused`, `comment`'),
+  seeds: z
+    .record(z.string(), z.int())
+    .optional()
+    .describe(
+      'For a drill or an exam: the seed that each learner was given, by name, login or address. No other sitting counts',
+    ),
+  column: z.string().optional().describe("The assignment's name in the gradebook, if it is not the lesson's title"),
+  out_of: z
+    .number()
+    .positive()
+    .optional()
+    .describe("The assignment's maximum in the gradebook, where the exported file does not say it"),
+})
+
+export const gradingSchema = z.strictObject({
+  seeds: z
+    .array(z.int())
+    .default([])
+    .describe("Seeds on which every check runs besides the lesson's own, such as [101, 102]"),
+  lessons: z
+    .record(z.string(), lessonPolicy)
+    .default({})
+    .describe('For each lesson, such as 01-timeouts: its deadline, penalties, extensions and overrides'),
+})
+
+/** `at`: in ms since 1970. `offset`: of the time zone in which it was written, in ms. */
+export interface Deadline {
+  at: number
+  offset: number
+}
+
+export interface LessonPolicy {
+  due: Deadline | null
+  /** The least share of its points that late work keeps. */
+  late: number
+  penaltyPerDay: number
+  attempts: number
+  extensions: Record<string, Deadline>
+  overrides: Record<string, Override>
+  seeds?: Record<string, number>
+  column?: string
+  outOf?: number
+  /** Where a key of this lesson is written, as FILE:LINE. */
+  placeOf(...keys: string[]): string
+}
+
+export interface Withheld {
+  seeds: number[]
+  /** Returns the withheld checks of a lesson, by its id. */
+  checks(lesson: string): Record<string, string>
+  policy(lesson: string): LessonPolicy
+}
+
+export const NO_POLICY: LessonPolicy = {
+  due: null,
+  late: 1,
+  penaltyPerDay: 0,
+  attempts: Infinity,
+  extensions: {},
+  overrides: {},
+  placeOf: () => '',
+}
+export const NOTHING_WITHHELD: Withheld = { seeds: [], checks: () => ({}), policy: () => NO_POLICY }
+
+/** The folder for withheld checks among the lesson's own. */
+export const WITHHELD_CHECKS = 'checks/withheld/'
+
+/**
+ * Reads the folder given by --withheld: grading.yaml, and LESSON/checks/test_*.py for each lesson with further checks.
+ */
+export async function readWithheld(dir: string, lessons: readonly string[]): Promise<Withheld> {
+  const problems: SourceProblem[] = []
+  await readFile(path.join(dir, 'grading.yaml')).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT' || error.code === 'ENOTDIR')
+      throw new UsageError(`${dir} has no grading.yaml. Write one; it may be empty (docs/teaching/GRADING.md).`)
+    throw error
+  })
+  const files = await readFiles(dir, problems)
+  const text = decodeText(bytesOf(files['grading.yaml'] ?? '')).text
+  const { data, lineOf } = readYaml(text, gradingSchema, 'grading.yaml', problems)
+  const folders = new Map(lessons.map((id) => [id, id.slice(id.indexOf('/') + 1)]))
+  const idOf = (name: string): string | undefined => lessons.find((id) => id === name || folders.get(id) === name)
+  const unknown = (name: string, file: string, line: number): void => {
+    const near = nearest(name, [...folders.values()])
+    problems.push({
+      file,
+      line,
+      key: '',
+      message: `the course has no lesson ${name}`,
+      help: `${near ? `Did you mean ${near}? ` : ''}The lessons: ${listed([...folders.values()])}.`,
+    })
+  }
+  for (const name of Object.keys(data?.lessons ?? {}))
+    if (idOf(name) === undefined) unknown(name, 'grading.yaml', lineOf('lessons', name))
+  const checks = withheldChecks(files, idOf, unknown)
+  if (problems.length > 0 || data === null)
+    throw new UsageError(
+      `${dir} cannot be used:`,
+      problems.map((problem) => ({ ...problem, file: path.join(dir, problem.file) })),
+    )
+  const policies = new Map(
+    Object.entries(data.lessons).map(([name, written]): [string, LessonPolicy] => {
+      const {
+        due = null,
+        penalty_per_day: penaltyPerDay = 0,
+        late = penaltyPerDay > 0 ? 0 : 1,
+        attempts = Infinity,
+        out_of: outOf,
+        ...rest
+      } = written
+      const placeOf = (...keys: string[]): string =>
+        `${path.join(dir, 'grading.yaml')}:${lineOf('lessons', name, ...keys)}`
+      return [idOf(name)!, { ...rest, due, late, penaltyPerDay, attempts, outOf, placeOf }]
+    }),
+  )
+  return {
+    seeds: data.seeds,
+    checks: (lesson) => checks.get(lesson) ?? {},
+    policy: (lesson) => policies.get(lesson) ?? NO_POLICY,
+  }
+}
+
+function withheldChecks(
+  files: Files,
+  idOf: (name: string) => string | undefined,
+  unknown: (name: string, file: string, line: number) => void,
+): Map<string, Record<string, string>> {
+  const checks = new Map<string, Record<string, string>>()
+  for (const [file, text] of Object.entries(textsOf(files))) {
+    const [, name, rest] = /^(.+?)\/checks\/(.+\.py)$/.exec(file) ?? []
+    if (name === undefined || rest === undefined) continue
+    const lesson = idOf(name)
+    if (lesson === undefined) unknown(name, file, 1)
+    // Rename the withheld checks, because pytest requires a unique name for each module and the lesson may use the same
+    // names.
+    else
+      checks.set(lesson, {
+        ...checks.get(lesson),
+        [`${WITHHELD_CHECKS}${rest.replace(/(^|\/)(test_[^/]+)\.py$/, '$1$2_withheld.py')}`]: text,
+      })
+  }
+  return checks
+}

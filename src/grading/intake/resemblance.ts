@@ -1,0 +1,56 @@
+import { isSame, textOf, type FileContent, type Files } from '../../contract/files.ts'
+import type { Lesson } from '../../contract/lesson.ts'
+
+/** What placing a submission needs to know of a lesson. */
+export type LessonFiles = Pick<Lesson, 'id' | 'title' | 'start' | 'solution' | 'checks' | 'sitting' | 'milestone'>
+
+/** The files that a lesson asks learners to change. Without a solution, that is all of them. */
+export const askedOf = ({ start, solution }: LessonFiles): string[] =>
+  Object.keys(Object.keys(solution).length > 0 ? solution : start)
+
+/** Text as an editor shows it: without a byte order mark, and with one kind of line ending. */
+export const plainText = (text: string): string => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+
+/** Whether two files are the same, apart from what an editor changes when it saves one. */
+export const isSameText = (a: FileContent | undefined, b: FileContent | undefined): boolean =>
+  typeof a === 'string' && typeof b === 'string' ? plainText(a).trimEnd() === plainText(b).trimEnd() : isSame(a, b)
+
+/** The lines of some files that are long enough to tell files apart. */
+export function linesOf(...files: (FileContent | undefined)[]): Set<string> {
+  const lines = files.flatMap((file) => (typeof file === 'string' ? file.split('\n') : []))
+  return new Set(lines.map((line) => line.trim()).filter(({ length }) => length >= 8))
+}
+
+export const commonLines = (some: ReadonlySet<string>, others: ReadonlySet<string>): number =>
+  [...some].filter((line) => others.has(line)).length
+
+/** The fewest lines that identify a lesson. */
+const LEAST = 3
+
+/**
+ * Returns a function that recognises a lesson by the lines that only its starter has. A lesson's starter often contains
+ * the solution of an earlier one, so lines that any other lesson has anywhere are no evidence.
+ */
+export function recogniser(lessons: readonly LessonFiles[]): (files: Files) => string[] {
+  const uses = new Map<string, number>()
+  for (const { start, solution, checks } of lessons) {
+    for (const line of linesOf(...[start, solution, checks].flatMap((files) => Object.values(files))))
+      uses.set(line, (uses.get(line) ?? 0) + 1)
+  }
+  const unique = (files: (FileContent | undefined)[]): Set<string> =>
+    new Set([...linesOf(...files)].filter((line) => uses.get(line) === 1))
+  const marks = lessons.map((lesson) => ({
+    id: lesson.id,
+    sets: [
+      unique(askedOf(lesson).map((file) => textOf(lesson.start, file))),
+      unique(Object.values(lesson.start)),
+      unique(Object.values(lesson.checks)),
+    ],
+  }))
+  return (files) => {
+    const lines = linesOf(...Object.values(files))
+    return marks
+      .filter(({ sets }) => sets.some((set) => commonLines(set, lines) >= Math.max(LEAST, set.size / 2)))
+      .map(({ id }) => id)
+  }
+}

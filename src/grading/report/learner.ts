@@ -1,0 +1,132 @@
+import { plural } from '../../lib/plural.ts'
+import { passes, type GradedAttempt } from '../best-attempt.ts'
+import type { Grade } from '../grader.ts'
+import { timeText } from '../lateness/dates.ts'
+import { hasTime } from '../lateness/timing.ts'
+import { summariesOf, type CheckSummary, type Standing } from '../results.ts'
+import { codeOf, type Listing } from './code.ts'
+import { html, joined, page, percent, tag, withCode, type Html, type Part } from './html.ts'
+import { totalOf, type LearnerResults, type Report } from './report.ts'
+
+/**
+ * [GR7] A learner's page. With `isForLearner`, it is the feedback that they get: it has no link to the class, and no
+ * paths of the instructor's machine.
+ */
+export function learnerPage(report: Report, own: LearnerResults, isForLearner: boolean): string {
+  const { name, standings, ungraded, missing, excused } = own
+  const sections = [...report.results.lessons, { id: '', title: 'Other files' }].map(({ id, title }) => {
+    const standing = standings.find(({ lesson }) => lesson === id)
+    const waiting = ungraded.filter(({ lesson }) => lesson === id)
+    const absence = [...missing, ...excused].find(({ lesson }) => lesson === id)
+    if (!standing && !absence && waiting.length === 0) return false
+    const state = standing
+      ? `${standing.points} of ${plural(standing.pointsMax, 'point')} (${percent(standing.points / (standing.pointsMax || 1))})`
+      : !absence
+        ? 'No grade yet'
+        : excused.includes(absence)
+          ? 'Excused'
+          : 'Nothing submitted'
+    const comment = (standing ?? absence)?.comment
+    const placeOf = (place: string): string => (isForLearner ? place.split(/[\\/]/).at(-1)! : place)
+    return html`<section><h2>${title} ${standing && tagsOf(standing)}<span class="score">${state}</span></h2>
+${comment && html`<p class="box"><b>From your instructor:</b> ${comment}</p>`}
+${waiting.map(({ place, problem }) => html`<p class="box warn"><b>${placeOf(place)}</b> is not graded: ${problem}</p>`)}
+${standing && standingOf(report, standing, placeOf)}</section>`
+  })
+  const { points, pointsMax } = totalOf(report.results, own)
+  const total =
+    sections.filter(Boolean).length > 1 && html`<p class="soft">${points} of ${pointsMax} points in total</p>`
+  return page(report.look, name, html`<h1>${name}</h1>${total}${sections}`, isForLearner ? undefined : '../index.html')
+}
+
+export function tagsOf({ best, override }: Standing): Part {
+  return joined(
+    [
+      override && tag('plain', 'override'),
+      best?.late && tag('warn', best.daysLate > 0 ? `${plural(best.daysLate, 'day')} late` : 'late'),
+      best?.grade.notStarted && tag('bad', 'did not start'),
+    ].filter(Boolean),
+    ' ',
+  )
+}
+
+function standingOf(
+  report: Report,
+  { lesson, best, attempts, override }: Standing,
+  placeOf: (place: string) => string,
+): Part {
+  if (!best) return html`<p class="soft">The instructor has set these points.</p>`
+  const { grade } = best
+  const { listings, more } = grade.sitting ? { listings: [], more: 0 } : report.codeOf(best.key)
+  const sentences = [
+    override && `The instructor has set these points. Without the override, it would be ${best.counted}.`,
+    !override &&
+      best.counted < grade.points &&
+      `The checks gave ${plural(grade.points, 'point')}. ${percent(1 - best.counted / grade.points)} was deducted for lateness.`,
+    ...best.notes,
+    ...(grade.sitting?.notes ?? []),
+  ].filter(Boolean)
+  const code =
+    !grade.sitting &&
+    html`<div><h3>Submitted code <span class="soft">(+ marks new and changed lines)</span></h3>${listings.map((listing) => codeOf(listing, markIn(listing, grade)))}
+${listings.length === 0 && html`<p class="soft">The graded files are the same as the starter's.</p>`}${more > 0 && html`<p class="soft">And ${plural(more, 'more file')}.</p>`}</div>`
+  return html`${sentences.length > 0 && html`<p>${joined(sentences, ' ')}</p>`}
+<div class="work"><div>${sittingOf(best)}${findingsOf(grade)}
+<details${attempts.length > 1 && html` open`}><summary>${plural(attempts.length, 'attempt')}</summary>
+<ul class="list">${attempts.map((attempt) => attemptOf(attempt, attempts.length > 1 && attempt === best, report.offsetOf(lesson), placeOf))}</ul></details></div>${code}</div>`
+}
+
+const markIn =
+  ({ file }: Listing, { notStarted }: Grade) =>
+  ({ isChanged }: { isChanged: boolean }, number: number): string =>
+    notStarted?.file === file && notStarted.line === number ? 'fault' : isChanged ? 'changed' : ''
+
+function sittingOf(best: GradedAttempt): Part {
+  if (!best.grade.sitting) return false
+  const { reason, skills, seed } = best.grade.sitting
+  return html`<p><b>${passes(best) ? 'Passed' : 'Not passed'}.</b> ${reason} Seed ${seed}.</p>
+<p>${joined(
+    skills.map(({ name, points, pointsMax }) => `${name}: ${points} of ${pointsMax}`),
+    html`<br>`,
+  )}</p>`
+}
+
+/** The failed checks come first. Those that failed because a service did not start are one finding. */
+function findingsOf({ checks, notStarted, problem }: Grade): Html {
+  const all = summariesOf(checks)
+  const listed = all
+    .filter(({ passed, message }) => passed || message !== notStarted?.message)
+    .sort((a, b) => Number(a.passed) - Number(b.passed))
+  return html`<h3>Checks</h3>${problem !== '' && html`<div class="box bad"><b>The checks did not finish.</b><pre>${problem}</pre></div>`}
+${notStarted && html`<div class="box bad"><b>${notStarted.message}</b><pre>${notStarted.traceback}</pre></div><p class="soft">${plural(all.length - listed.length, 'check')} could not run because of this.</p>`}
+<ul class="checks">${listed.map(checkOf)}</ul>
+${listed.some(({ guard }) => guard) && html`<small>A check that the starter already passes earns no points, but costs points if it fails.</small>`}`
+}
+
+/** For a hidden check, learners see only that it failed, and its hint. */
+function checkOf({ title, hidden, points, cost, passed, message, hint }: CheckSummary): Html {
+  const worth = cost === undefined ? `${passed ? points : 0} of ${points}` : passed ? 'no points' : `−${cost}`
+  const details = passed
+    ? []
+    : [hidden ? '' : message, hint === '' ? '' : `Hint: ${hint}`].filter((text) => text !== '')
+  return html`<li><span role="img" aria-label="${passed ? 'Passed' : 'Failed'}" class="${passed ? 'pass' : 'fail'}">${passed ? '✓' : '✗'}</span>
+<span>${hidden ? 'A hidden check' : title}</span><span class="soft">${worth}</span>${details.map((text) => html`<small>${withCode(text)}</small>`)}</li>`
+}
+
+const SOURCES = {
+  table: 'from the table of times',
+  worksheet: 'from Moodle',
+  commit: 'the time of the commit',
+  file: 'the time of the file',
+}
+
+function attemptOf(attempt: GradedAttempt, isBest: boolean, offset: number, placeOf: (place: string) => string): Html {
+  const { at, timeSource, late, counted, place, isExtra } = attempt
+  const when = hasTime(attempt)
+    ? `${timeText(at, offset)}, ${SOURCES[timeSource as keyof typeof SOURCES]}`
+    : timeSource === 'canvas'
+      ? `${late ? 'Late' : 'On time'} in Canvas`
+      : 'Time unknown'
+  const result = isExtra ? 'over the limit on attempts' : plural(counted, 'point')
+  return html`<li>${placeOf(place)}: ${result} ${isBest && tag('good', 'counts')} ${late && tag('warn', 'late')}<small>${when}</small></li>`
+}

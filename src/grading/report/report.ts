@@ -1,0 +1,63 @@
+import { slug } from '../../course/lesson/slug.ts'
+import { round } from '../best-attempt.ts'
+import { digest } from '../grader.ts'
+import type { Results } from '../results.ts'
+import type { Listing } from './code.ts'
+import type { Look } from './html.ts'
+
+/** What the pages are made of. */
+export interface Report {
+  results: Results
+  look: Look
+  /** The learner's code, by the key of a grade. */
+  codeOf(key: string): { listings: Listing[]; more: number }
+  /** The time zone in which a lesson's times are shown, as its offset from UTC in ms. */
+  offsetOf(lesson: string): number
+}
+
+export type LearnerResults = { name: string } & Pick<Results, 'standings' | 'ungraded' | 'missing' | 'excused'>
+
+export function byLearner({ learners, standings, ungraded, missing, excused }: Results): LearnerResults[] {
+  const index = <T extends { learner: string }>(list: readonly T[]): Map<string, T[]> =>
+    Map.groupBy(list, ({ learner }) => learner)
+  const all = {
+    standings: index(standings),
+    ungraded: index(ungraded),
+    missing: index(missing),
+    excused: index(excused),
+  }
+  return learners.map((name) => ({
+    name,
+    standings: all.standings.get(name) ?? [],
+    ungraded: all.ungraded.get(name) ?? [],
+    missing: all.missing.get(name) ?? [],
+    excused: all.excused.get(name) ?? [],
+  }))
+}
+
+/** A lesson for which nothing was submitted counts as 0. One that is excused, or has no grade yet, does not count. */
+export function totalOf(
+  { lessons }: Results,
+  { standings, missing }: LearnerResults,
+): { points: number; pointsMax: number } {
+  const all = [
+    ...standings,
+    ...lessons
+      .filter(({ id }) => missing.some(({ lesson }) => lesson === id))
+      .map(({ pointsMax }) => ({ points: 0, pointsMax })),
+  ]
+  return {
+    points: round(all.reduce((sum, { points }) => sum + points, 0)),
+    pointsMax: all.reduce((sum, { pointsMax }) => sum + pointsMax, 0),
+  }
+}
+
+/** Different names may become equal as file names, so part of their digest is added. */
+export const fileNameOf = (learner: string): string =>
+  `${slug(learner).slice(0, 60) || 'learner'}-${digest(learner).slice(0, 6)}`
+export const learnerFile = (learner: string): string => `learners/${fileNameOf(learner)}.html`
+export const pairFile = ({ lesson, learners }: Results['similar'][number]): string =>
+  `similar/pair-${digest([lesson, learners]).slice(0, 12)}.html`
+
+export const titleOf = ({ lessons }: Results, lesson: string): string =>
+  lessons.find(({ id }) => id === lesson)?.title ?? lesson

@@ -1,0 +1,107 @@
+import { UsageError } from '../contract/usage-error.ts'
+import type { Attempt, Rules } from './attempts.ts'
+import { rank } from './best-attempt.ts'
+import type { Grade } from './grader.ts'
+import type { Results, Standing, Ungraded } from './results.ts'
+import type { Learner } from './roster/match-uploads.ts'
+
+type Outcomes = Pick<Results, 'lessons' | 'standings' | 'ungraded' | 'missing' | 'excused'>
+
+/** The lessons for which anybody has submitted something, in the course's order. */
+export function submittedLessons(learners: readonly Learner[], ids: readonly string[]): string[] {
+  const named = new Set(
+    learners.flatMap(({ submissions }) =>
+      submissions.flatMap(({ found, rejected }) => [...found, ...rejected].map(({ lesson }) => lesson)),
+    ),
+  )
+  return ids.filter((id) => named.has(id))
+}
+
+/** [GR1] Decides what each learner has in each lesson: a grade, a submission without one, an excuse, or nothing. */
+export function outcomesOf(
+  learners: readonly Learner[],
+  attempts: readonly Attempt[],
+  grades: ReadonlyMap<string, Grade>,
+  rules: Rules,
+): Outcomes {
+  const lessons = submittedLessons(learners, [...rules.lessons.keys()]).map((id) => {
+    const { title, points } = rules.lessons.get(id)!.lesson
+    // Withheld checks add to a lesson's points.
+    const maxima = attempts
+      .filter(({ lesson }) => lesson === id)
+      .map(({ key }) => grades.get(key)!)
+      .filter(({ checks }) => checks.length > 0)
+    return { id, title, pointsMax: maxima.reduce((most, { pointsMax }) => Math.max(most, pointsMax), 0) || points }
+  })
+  const outcomes: Outcomes = { lessons, standings: [], ungraded: [], missing: [], excused: [] }
+  const byLearner = Map.groupBy(attempts, ({ learner }) => learner)
+  for (const learner of learners) {
+    const own = (byLearner.get(learner) ?? []).map((attempt) => ({ ...attempt, grade: gradeOf(attempt, grades) }))
+    const ungraded: Ungraded[] = [
+      ...learner.submissions.flatMap(({ rejected }) => rejected),
+      ...own
+        .filter(({ grade }) => grade.isUngraded)
+        .map(({ lesson, place, grade: { problem, isTransient } }) => ({ lesson, place, problem, isTransient })),
+    ].map(({ problem, ...one }) => ({
+      learner: learner.name,
+      ...one,
+      problem: /[.!?]$|\n/.test(problem) ? problem : `${problem}.`,
+    }))
+    outcomes.ungraded.push(...ungraded.filter(({ lesson }) => lesson === ''))
+    for (const { id, pointsMax } of lessons) {
+      const { override: { points, excused, comment } = {}, overridePlace } = rules.decisions.about(learner, id)
+      const who = { learner: learner.name, lesson: id, ...(comment === undefined ? {} : { comment }) }
+      if (excused) {
+        outcomes.excused.push(who)
+        continue
+      }
+      if (points !== undefined && points > pointsMax)
+        throw new UsageError(
+          `${overridePlace}: ${points} points are more than the ${pointsMax} that ${id} has. An override is in the lesson's points, not in the gradebook's.`,
+        )
+      const graded = own
+        .filter(({ lesson, grade }) => lesson === id && !grade.isUngraded)
+        .map(({ place, at, timeSource, late, daysLate, problem, notes, key, grade }) => ({
+          place,
+          at,
+          timeSource,
+          late,
+          daysLate,
+          problem,
+          notes,
+          key,
+          grade,
+        }))
+      const ranked = graded.length > 0 ? rank(graded, rules.withheld.policy(id)) : undefined
+      const waiting = points === undefined ? ungraded.filter(({ lesson }) => lesson === id) : []
+      outcomes.ungraded.push(...waiting)
+      if (ranked || points !== undefined) {
+        outcomes.standings.push({
+          ...who,
+          ...personOf(learner),
+          points: points ?? ranked!.best.counted,
+          pointsMax: ranked?.best.grade.sitting?.pointsMax ?? pointsMax,
+          attempts: [],
+          ...ranked,
+          evidence: '',
+          ...(points === undefined ? {} : { override: { points, comment: comment ?? '' } }),
+        })
+      } else if (waiting.length === 0 && !ungraded.some(({ lesson }) => lesson === '')) outcomes.missing.push(who)
+    }
+  }
+  return outcomes
+}
+
+/** A learner may build on their solution of an earlier lesson, so only work that earns nothing is taken for a mix-up. */
+function gradeOf({ key, lesson, resembles }: Attempt, grades: ReadonlyMap<string, Grade>): Grade {
+  const grade = grades.get(key)!
+  if (resembles === undefined || grade.points > 0 || grade.isUngraded) return grade
+  return {
+    ...grade,
+    isUngraded: true,
+    problem: `it looks like work for ${resembles}, and earns no points in ${lesson}`,
+  }
+}
+
+const personOf = ({ fullName, person }: Learner): Pick<Standing, 'person'> =>
+  fullName === undefined ? {} : { person: { name: fullName, email: person?.email, id: person?.ids[0] } }

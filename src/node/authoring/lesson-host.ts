@@ -1,0 +1,28 @@
+import fs from 'node:fs/promises'
+import path from 'node:path'
+import type { LessonFiles, LessonHost } from '../../authoring/lesson-host.ts'
+import type { OutsideWorld } from '../../contract/world.ts'
+import { loadLesson } from '../../course/lesson/load.ts'
+import type { LessonPlace } from '../find-lessons.ts'
+import { withPackagesSaid } from '../packages/provide.ts'
+import type { SandboxPool } from '../sandbox/pool.ts'
+
+export const lessonFilesOnDisk = ({ folder, chosenBy }: LessonPlace): LessonFiles => ({
+  pathOf: (file) => path.join(folder, file),
+  read: (file) => fs.readFile(file, 'utf8'),
+  write: (file, text) => fs.writeFile(file, text),
+  async remove(file) {
+    await fs.rm(file)
+    for (let dir = path.dirname(file); (await fs.readdir(dir)).length === 0; dir = path.dirname(dir))
+      await fs.rmdir(dir)
+  },
+  load: () => loadLesson(folder, chosenBy),
+})
+
+export const lessonHostOnDisk = (place: LessonPlace, world: OutsideWorld | null, pool: SandboxPool): LessonHost => ({
+  ...lessonFilesOnDisk(place),
+  id: path.resolve(place.folder),
+  world,
+  withPackages: (files, lab) => withPackagesSaid(place.folder, files, lab),
+  inSandbox: (task) => pool.run(task, place.folder),
+})

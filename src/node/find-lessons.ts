@@ -1,0 +1,162 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import type { SourceProblem } from '../contract/lab.ts'
+import type { OutsideWorld } from '../contract/world.ts'
+import { catalogueOf, type CataloguePart } from '../course/lesson/catalogue.ts'
+import { BUILT_IN_LESSONS, readCourse, type Course, type CourseLesson } from '../course/lesson/course.ts'
+import { isFile, isFolder } from '../course/lesson/disk.ts'
+import { loadLesson, loadWorld, type LessonOnDisk } from '../course/lesson/load.ts'
+import {
+  fullName,
+  hasPrefix,
+  lookUp,
+  PREFIX,
+  shortName,
+  suggestionFor,
+  type Library,
+  type Named,
+} from '../course/lesson/names.ts'
+import { listed } from '../lab/problems.ts'
+import { UsageError } from '../contract/usage-error.ts'
+
+/** How commands find the course and the lessons that their arguments name. */
+export interface LessonPlace {
+  folder: string
+  /** For a built-in lesson: the lessons/ of the course that has chosen it. */
+  chosenBy?: string
+}
+
+export const problemsUnder = (folder: string, problems: readonly SourceProblem[]): SourceProblem[] =>
+  problems.map((problem) => ({ ...problem, file: path.join(folder, problem.file) }))
+
+/** Each lesson repeats the problems of course.yaml and of its part's module.yaml. */
+export const withoutRepeats = (problems: readonly SourceProblem[]): SourceProblem[] => [
+  ...new Map(problems.map((one) => [JSON.stringify({ ...one, file: path.resolve(one.file) }), one])).values(),
+]
+
+/**
+ * Reads a course, and refuses one whose course.yaml does not say which lessons it has. Other mistakes in that file are
+ * among the problems of each lesson.
+ */
+export function openCourse(courseDir: string, which: 'fatal' | 'problems' = 'fatal'): Course {
+  const course = readCourse(courseDir)
+  if (course[which].length > 0 && (course.isListed || course.lessons.length === 0))
+    throw new UsageError('course.yaml cannot be used:', problemsUnder(course.folder, course[which]))
+  return course
+}
+
+export const placeIn = (course: Course, { folder, isBuiltIn }: CourseLesson): LessonPlace =>
+  isBuiltIn ? { folder, chosenBy: course.folder } : { folder }
+
+/**
+ * [D8] Finds a lesson by its folder, or by its name in the course at `courseDir`. Returns null if `given` is something
+ * else, such as a project.
+ */
+export function findLesson(given: string, courseDir = '.'): LessonPlace | null {
+  if (isFile(path.join(given, 'lesson.md'))) return placeOfFolder(given, courseDir)
+  if (fs.existsSync(given)) return null
+  const { course, name } = splitName(given, courseDir)
+  const found = theOnly(name, course.available.lessons, course.lessons)
+  if (found === null) return null
+  const chosen = course.lessons.find((one) => fullName(one) === fullName(found))
+  if (chosen) return placeIn(course, chosen)
+  return { folder: path.join(found.isBuiltIn ? BUILT_IN_LESSONS : course.folder, found.id) }
+}
+
+/** Whether an argument that may also be a project is meant as a lesson, even a misspelt one. */
+export const meansLesson = (given: string): boolean =>
+  findLesson(given) !== null || (hasPrefix(given) && !fs.existsSync(given))
+
+/** Finds the lessons of a part, by its name in the course at `courseDir`. Returns none if there is no such part. */
+export function findPart(given: string, courseDir = '.'): LessonPlace[] {
+  const { course, name } = splitName(given, courseDir)
+  const { own, builtIn } = course.available.parts
+  const made = course.parts.filter(({ id, isBuiltIn }) => !isBuiltIn && !own.includes(id)).map(({ id }) => id)
+  const found = theOnly(name, { own: [...own, ...made], builtIn }, course.parts)
+  if (found === null) return []
+  const chosen = course.lessons.filter(({ part }) => part.id === found.id).map((one) => placeIn(course, one))
+  if (chosen.length > 0) return chosen
+  const { lessons } = course.available
+  return (found.isBuiltIn ? lessons.builtIn : lessons.own)
+    .filter((id) => id.startsWith(`${found.id}/`))
+    .map((id) => ({ folder: path.join(found.isBuiltIn ? BUILT_IN_LESSONS : course.folder, id) }))
+}
+
+/** Returns the built-in parts with these names. `faultline` stands for all of them. */
+export function builtInParts(names: readonly string[]): CataloguePart[] {
+  const all = catalogueOf(readCourse(BUILT_IN_LESSONS))
+  const library = { own: [], builtIn: all.map(({ id }) => id) }
+  const parts = names.flatMap((name) => {
+    if (name === 'faultline' || name === PREFIX) return all
+    const [found] = lookUp(name, library)
+    if (found) return all.filter(({ id }) => id === found.id)
+    const near = suggestionFor(name, library)
+    const help = near ? `Did you mean ${near}?` : `The parts: ${listed(all.map(({ id }) => PREFIX + shortName(id)))}.`
+    throw new UsageError(`there is no built-in part ${name}. ${help}`)
+  })
+  return [...new Set(parts)]
+}
+
+/** Returns "Did you mean ...? " for a name that no lesson has, or ''. */
+export function didYouMean(given: string, courseDir = '.'): string {
+  if (fs.existsSync(given)) return ''
+  const { course, name } = splitName(given, courseDir)
+  const { own, builtIn } = course.available.lessons
+  const near = suggestionFor(name, { own, builtIn: course.isListed || hasPrefix(name) ? builtIn : [] })
+  return near === null || near === name ? '' : `Did you mean ${near}? `
+}
+
+/** Loads the lesson that an argument names, with all its problems. */
+export function loadNamed(given: string, courseDir = '.'): Promise<LessonOnDisk> {
+  const place = findLesson(given, courseDir)
+  if (place !== null) return loadLesson(place.folder, place.chosenBy)
+  const why = fs.existsSync(given) ? ': there is no lesson.md in it' : ''
+  throw new UsageError(
+    `${given} is not a lesson${why}. ${didYouMean(given, courseDir)}Give a folder ` +
+      'lessons/NN-part/NN-lesson/, or a name that `npx faultline lessons` lists.',
+  )
+}
+
+/** Loads the lesson that an argument names, to run it. Mistakes in its text do not matter for that. */
+export async function runnableLesson(given: string): Promise<LessonOnDisk> {
+  const loaded = await loadNamed(given)
+  if (loaded.fatal.length === 0) return loaded
+  throw new UsageError(`the lesson ${given} is broken:`, problemsUnder(loaded.folder, loaded.fatal))
+}
+
+/** The outside world of the lesson that an argument names. A folder with only a world.ts will do. */
+export const worldOf = async (given: string): Promise<OutsideWorld | undefined> =>
+  (await loadWorld(findLesson(given)?.folder ?? given)) ?? undefined
+
+/** The folder of a built-in lesson stands for that lesson in the user's course, if the course has it. */
+function placeOfFolder(folder: string, courseDir: string): LessonPlace {
+  const real = fs.realpathSync(folder)
+  if (!real.startsWith(BUILT_IN_LESSONS + path.sep)) return { folder }
+  const course = courseAt(courseDir)
+  const chosen = course.lessons.find((one) => one.isBuiltIn && path.resolve(one.folder) === real)
+  return chosen ? placeIn(course, chosen) : { folder }
+}
+
+/** A name may begin with its course, as the lesson's path would: my-course/lessons/04-resilience/01-timeouts. */
+function splitName(given: string, courseDir: string): { course: Course; name: string } {
+  const [, lessons, name] = /^(.*[\\/]lessons)[\\/](.+)$/.exec(given) ?? []
+  return lessons !== undefined && isFolder(lessons)
+    ? { course: openCourse(lessons), name: name! }
+    : { course: courseAt(courseDir), name: given }
+}
+
+/** Outside a course, only built-in lessons have names. */
+export function courseAt(dir: string): Course {
+  if (isFolder(path.join(dir, 'lessons')) || isFile(path.join(dir, 'course.yaml'))) return openCourse(dir)
+  const course = readCourse(BUILT_IN_LESSONS)
+  const { parts, lessons } = course.available
+  return { ...course, lessons: [], available: { parts: { ...parts, own: [] }, lessons: { ...lessons, own: [] } } }
+}
+
+/** A built-in name needs its prefix, unless the course has chosen what it names. */
+function theOnly(name: string, { own, builtIn }: Library, chosen: readonly Named[]): Named | null {
+  const inCourse = chosen.filter(({ isBuiltIn }) => isBuiltIn).map(({ id }) => id)
+  const found = lookUp(name, { own, builtIn: hasPrefix(name) ? builtIn : inCourse })
+  if (found.length > 1) throw new UsageError(`${name} is ambiguous. Write one of ${listed(found.map(fullName))}.`)
+  return found[0] ?? null
+}

@@ -1,0 +1,34 @@
+import { escaped } from '../../grading/tables.ts'
+import { uuidOf } from '../../node/uuid.ts'
+import { launchPage } from './launch.ts'
+import type { Entry, Outline, OutlineLesson, OutlinePart } from './outline.ts'
+
+/**
+ * Returns the cmi5.xml of a cmi5 package, with an assignable unit (AU) for each lesson. Source:
+ * github.com/AICC/CMI-5_Spec_Current, v1/CourseStructure.xsd
+ */
+export const courseStructure = (course: Outline): string => `<?xml version="1.0" encoding="UTF-8"?>
+<courseStructure xmlns="https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd">
+  <course id="${uuidOf(course.name)}">${textsOf(course)}</course>
+${course.parts.map((part) => blockOf(course, part)).join('\n')}
+</courseStructure>
+`
+
+const blockOf = (course: Outline, part: OutlinePart): string => `  <block id="${uuidOf(`${course.name} ${part.name}`)}">
+    ${textsOf(part)}
+${part.lessons.map((lesson) => unitOf(course, lesson)).join('\n')}
+  </block>`
+
+/** Each lesson opens in its own window, because a lab needs the space. */
+const unitOf = (
+  course: Outline,
+  lesson: OutlineLesson,
+): string => `    <au id="${uuidOf(`${course.name} ${lesson.name}`)}" moveOn="CompletedAndPassed" masteryScore="1" launchMethod="OwnWindow">
+      ${textsOf(lesson)}
+      <url>${launchPage(lesson.name)}</url>
+    </au>`
+
+const textsOf = ({ title, summary }: Entry): string =>
+  `<title>${inEnglish(title)}</title><description>${inEnglish(summary)}</description>`
+/** The same language that the page declares. */
+const inEnglish = (text: string): string => `<langstring lang="en">${escaped(text)}</langstring>`

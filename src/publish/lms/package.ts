@@ -1,0 +1,75 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { strFromU8, unzipSync, zipSync, type Zippable } from 'fflate'
+import { listFiles } from '../../node/system/files.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import type { PlatformOfPage } from '../site/page.ts'
+import { courseStructure } from './cmi5.ts'
+import { launchPage, launchText } from './launch.ts'
+import type { Outline } from './outline.ts'
+import { imsManifest, scosIn } from './scorm.ts'
+
+export type PackageKind = PlatformOfPage['kind']
+const MANIFEST: Record<PackageKind, string> = { scorm: 'imsmanifest.xml', cmi5: 'cmi5.xml' }
+
+const COMPRESSED_ALREADY = /\.(gz|br|xz|png|woff2?)$|(^|\/)sources\.zip$/
+/** fflate writes local time. A fixed time makes the package of the same course identical each time. */
+const MTIME = new Date(1980, 0, 1)
+
+/**
+ * Packs a course's site, `folder`, into a package for a learning platform. A cmi5 package always has a unit per
+ * lesson.
+ */
+export function packageSite(
+  kind: PackageKind,
+  outline: Outline,
+  folder: string,
+  { perLesson = false } = {},
+): Uint8Array {
+  const launched = perLesson || kind === 'cmi5' ? outline.parts.flatMap(({ lessons }) => lessons) : []
+  const site = listFiles(folder)
+  const entries: Zippable = {}
+  const add = (name: string, content: Uint8Array): void => {
+    entries[name] = [content, { level: COMPRESSED_ALREADY.test(name) ? 0 : 9, mtime: MTIME }]
+  }
+  // The manifest comes first, because platforms look for it first.
+  add(MANIFEST[kind], Buffer.from(kind === 'scorm' ? imsManifest(outline, site, perLesson) : courseStructure(outline)))
+  for (const lesson of launched) add(launchPage(lesson.name), Buffer.from(launchText(lesson)))
+  for (const name of site) add(name, fs.readFileSync(path.join(folder, name)))
+  return zipSync(entries)
+}
+
+/** Refuses to replace anything but an older package. */
+export function refuseOtherFile(file: string): void {
+  if (!fs.existsSync(file)) return
+  if (
+    fs.statSync(file).isFile() &&
+    namesIn(fs.readFileSync(file)).some((name) => Object.values(MANIFEST).includes(name))
+  )
+    return
+  throw new UsageError(
+    `${file} exists, and is no package of a course. Name another file with --out, so that nothing in this one is lost.`,
+  )
+}
+
+/** Returns the identifiers of the SCOs in a package; none if there is no such file, or if it is for cmi5. */
+export function scosOfPackage(file: string): string[] {
+  if (!fs.existsSync(file)) return []
+  const manifest = unzipSync(fs.readFileSync(file), { filter: ({ name }) => name === MANIFEST.scorm })[MANIFEST.scorm]
+  return manifest === undefined ? [] : scosIn(strFromU8(manifest))
+}
+
+function namesIn(zip: Uint8Array): string[] {
+  const names: string[] = []
+  try {
+    unzipSync(zip, {
+      filter: ({ name }) => {
+        names.push(name)
+        return false
+      },
+    })
+  } catch {
+    /* The file is not a zip. */
+  }
+  return names
+}

@@ -1,0 +1,109 @@
+import { readFile } from 'node:fs/promises'
+import path from 'node:path'
+import type { CourseInPage } from '../../course/lesson/course-in-page.ts'
+import { bytesOf } from '../../contract/files.ts'
+import type { SourceProblem } from '../../contract/lab.ts'
+import type { Lesson } from '../../contract/lesson.ts'
+import { readCourse } from '../../course/lesson/course.ts'
+import { textOfCourse } from '../../course/lesson/course-text.ts'
+import { servedFiles } from '../../course/lesson/earlier-editions.ts'
+import { withoutPool, withoutSolution } from '../../course/lesson/hide-solutions.ts'
+import { cardOf, jsonModule, lessonModule } from '../../course/lesson/page-modules.ts'
+import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
+import { slug } from '../../course/lesson/slug.ts'
+import { sha256 } from '../../node/system/files.ts'
+import { siteVersions } from '../../grading/editions/course.ts'
+import { problemsUnder, withoutRepeats } from '../../node/find-lessons.ts'
+import { packagesOfCourse } from '../../node/packages/course-packages.ts'
+import type { Look } from './branding.ts'
+import { noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
+import { worldScript } from './world-script.ts'
+
+/** A course in the form of the page: the data for its index.html, and the files beside it. */
+export interface SiteCourse {
+  look: Look
+  /** The lessons that the site has, with their solutions even if it has none. */
+  lessons: Lesson[]
+  inPage: CourseInPage
+  files: Map<string, string | Uint8Array>
+  /** What the instructor should know about the site. */
+  notes: string[]
+  /** Problems in the course. A lesson with problems is left out. */
+  problems: SourceProblem[]
+}
+
+interface SiteOptions {
+  /** Use only these lessons. */
+  some?: LessonOnDisk[]
+  /** [D11] false: leave the solutions out. */
+  solutions?: boolean | undefined
+  /** [SC31] A school deals the exams' tasks, so the site has none. */
+  dealsExams?: boolean
+}
+
+/** `root` is the folder that contains lessons/. */
+export async function siteCourse(
+  root: string,
+  { some, solutions = true, dealsExams }: SiteOptions = {},
+): Promise<SiteCourse> {
+  const read = readCourse(root)
+  const { settings: course, folder } = read
+  const all = some ?? (await loadLessons(root))
+  const whole = all.filter((one) => one.problems.length === 0)
+  const shown = solutions ? whole : whole.map(withoutSolution)
+  const text = textOfCourse(read, shown)
+  const files = new Map<string, string | Uint8Array>()
+  /**
+   * Each name contains its content's hash, like everything in assets/, because hosts let browsers cache that folder for
+   * ever.
+   */
+  const add = (name: string, module: string): string => {
+    const file = `assets/${slug(name)}-${sha256(module).slice(0, 12)}.js`
+    files.set(file, module)
+    return file
+  }
+
+  const lessons: Record<string, string> = {}
+  const worlds: Record<string, string> = {}
+  for (const one of shown) {
+    const { lesson } = one
+    lessons[lesson.id] = add(lesson.id, lessonModule(dealsExams ? withoutPool(one) : one, text))
+    const file = path.join(one.folder, 'world.ts')
+    const world = await textAt(file)
+    if (world !== null) worlds[lesson.id] = add(`${lesson.id}-world`, worldScript(world, file))
+    for (const [name, content] of Object.entries(servedFiles(one)))
+      files.set(`lessons/${lesson.id}/${name}`, bytesOf(content))
+  }
+  const { list, packages } = await packagesOfCourse(whole)
+  for (const [key, archive] of Object.entries(packages)) files.set(`packages/${key}.zip`, archive)
+
+  const inPage = {
+    title: course.title ?? '',
+    summary: course.summary ?? '',
+    audience: course.audience,
+    cards: whole.map((one) => cardOf((dealsExams ? withoutPool(one) : one).lesson)),
+    lessons,
+    worlds,
+    glossary: add('glossary', jsonModule(text.glossary)),
+    search: add('search', jsonModule(text.search)),
+    packages: list,
+  }
+  const published = whole.map(({ lesson }) => lesson)
+  const versions = await siteVersions(root, published)
+  // An author's preview is reloaded when this changes, which an edit of a mutant must not cause.
+  const version = sha256(JSON.stringify([inPage, course, some ? null : versions])).slice(0, 12)
+  return {
+    look: course,
+    lessons: published,
+    files,
+    inPage: { version, versions, ...inPage },
+    notes: [...noteOnLinks(whole), ...noteOnOrder(read), ...(solutions ? [] : notesOnSolutions(whole, shown))],
+    problems: withoutRepeats([
+      ...problemsUnder(folder, read.problems),
+      ...all.flatMap((one) => problemsUnder(one.folder, one.problems)),
+      ...problemsUnder(folder, text.problems),
+    ]),
+  }
+}
+
+const textAt = (file: string): Promise<string | null> => readFile(file, 'utf8').catch(() => null)

@@ -1,0 +1,66 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { LAUNCHER_SCRIPT } from '../lms/launcher.ts'
+import { writeIndexSetting, type IndexSetting } from '../../node/packages/index-setting.ts'
+import { Progress } from '../../node/system/step-progress.ts'
+import { pageForAnyCourse, xzOf } from './built-page.ts'
+import type { SiteCourse } from './course.ts'
+import { finishSite } from './finish-site.ts'
+import type { OptionalPart } from './optional-parts.ts'
+import { isPackedOfEditor } from './pack-editor.ts'
+import { pageFiles, type HostedPage, type PlatformOfPage } from './page.ts'
+
+interface SiteOptions {
+  /** Quick to build, but larger. */
+  local: boolean
+  leftOut: readonly OptionalPart[]
+  index: IndexSetting
+  /** Set if the site goes into a package for a learning platform. */
+  platform?: PlatformOfPage
+  hosted?: HostedPage | undefined
+  /** A school serves the site. */
+  isSchool?: boolean
+}
+
+/** WebContainers need headers that learning platforms do not send. */
+const OF_WEB_CONTAINERS = ['host', 'isolated.html']
+
+/** Builds a course's site beside `out`, and passes its folder to `finish`. */
+export async function makeSite(
+  { look, inPage, files }: SiteCourse,
+  out: string,
+  { local, leftOut, index, platform, hosted, isSchool }: SiteOptions,
+  finish: (folder: string) => void,
+): Promise<void> {
+  const { page, image } = await pageForAnyCourse()
+  const next = `${out}.next`
+  fs.rmSync(next, { recursive: true, force: true })
+  const progress = new Progress('Site')
+  try {
+    fs.cpSync(page, next, { recursive: true, filter: (file) => !isPackedOfEditor(file) })
+    const own = pageFiles((name) => fs.readFileSync(path.join(page, name), 'utf8'), {
+      look,
+      inPage,
+      added: [...files.keys()],
+      platform,
+      hosted,
+      isSchool,
+    })
+    for (const [name, content] of [...files, ...own]) {
+      fs.mkdirSync(path.dirname(path.join(next, name)), { recursive: true })
+      fs.writeFileSync(path.join(next, name), content)
+    }
+    writeIndexSetting(next, index)
+    fs.rmSync(path.join(next, LAUNCHER_SCRIPT))
+    if (platform) for (const name of OF_WEB_CONTAINERS) fs.rmSync(path.join(next, name), { recursive: true })
+    const target = local ? 'local' : platform ? 'platform' : 'host'
+    // Brotli would take most of a minute, and few hosts serve such files.
+    const variants = local || platform ? [] : (['gz'] as const)
+    await finishSite(next, { image, editor: path.join(page, 'editor'), target, variants, xzOf, leftOut }, progress)
+    progress.note('done')
+    finish(next)
+  } finally {
+    fs.rmSync(next, { recursive: true, force: true })
+    progress.end()
+  }
+}

@@ -1,0 +1,63 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { strToU8 } from 'fflate'
+import { leftOutMessage, type EditorManifest, type SiteFile } from '../../lib/site-file.ts'
+import { sha256, writeAtomic } from '../../node/system/files.ts'
+import { FURTHER_SOURCES, partOf } from './optional-parts.ts'
+import type { Packing } from './packing.ts'
+import { SOURCES, splitSources, storedZip, type Entry } from './split-sources.ts'
+import { storeAs, storeGzipped } from './store-file.ts'
+
+const RUFF = 'ruff_wasm_bg.wasm'
+const PYRIGHT = 'pyright.js'
+
+/** Writes the editor's large files into a site's folder editor/, each once. */
+export async function packEditor(editor: string, folder: string, packing: Packing): Promise<void> {
+  const { target, xzOf, leftOut = [] } = packing
+  const [sources, ruff] = [SOURCES, RUFF].map((name) => fs.readFileSync(path.join(editor, name)))
+  const store = async (name: string, bytes: Uint8Array): Promise<SiteFile> => {
+    const file = describe(name, bytes)
+    const xz = target === 'platform' && (await xzOf?.({ name, bytes, isMemory: false }))
+    return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file)
+  }
+  const files: (SiteFile | Promise<SiteFile>)[] = []
+  if (target === 'platform') {
+    // Compressed as a whole, the sources are half the size. The editor then holds them uncompressed.
+    const { common, further } = splitSources(sources!)
+    const part = partOf(FURTHER_SOURCES, leftOut)
+    files.push(
+      store(SOURCES, storedZip(common)),
+      part ? storeStandIns(further, leftOutMessage(part.name), folder) : store(FURTHER_SOURCES, storedZip(further)),
+      store(PYRIGHT, fs.readFileSync(path.join(editor, PYRIGHT))),
+    )
+    fs.rmSync(path.join(folder, PYRIGHT), { force: true })
+  } else {
+    writeAtomic(path.join(folder, SOURCES), sources!)
+    files.push(describe(SOURCES, sources!))
+  }
+  const manifest: EditorManifest = { files: await Promise.all([...files, store(RUFF, ruff!)]) }
+  writeAtomic(path.join(folder, 'manifest.json'), JSON.stringify(manifest))
+}
+
+/** Whether a file of the page is one that `packEditor` writes in another form. */
+export const isPackedOfEditor = (file: string): boolean =>
+  path.basename(path.dirname(file)) === 'editor' && [SOURCES, RUFF].includes(path.basename(file))
+
+const describe = (name: string, bytes: Uint8Array): SiteFile => ({
+  path: name,
+  size: bytes.length,
+  sha256: sha256(bytes),
+})
+
+/**
+ * Stores a stub for each module that accepts any name, so that the editor marks no correct import as a mistake. Its
+ * documentation says why there is no more.
+ */
+function storeStandIns(modules: readonly Entry[], reason: string, folder: string): Promise<SiteFile> {
+  const stub = strToU8(
+    `"""You can import and run this library. ${reason}."""\nfrom typing import Any\n\ndef __getattr__(name: str) -> Any: ...\n`,
+  )
+  const names = modules.flatMap(([name]) => (/\.pyi?$/.test(name) ? name.replace(/\.py$/, '.pyi') : []))
+  const archive = storedZip(names.map((name) => [name, stub]))
+  return storeGzipped(archive, folder, describe('stand-ins.zip', archive))
+}

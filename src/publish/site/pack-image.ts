@@ -1,0 +1,94 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { MORE_FILE, LAZY_ARCHIVES, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
+import { swapNearPointers } from '../../process/near-pointers.ts'
+import { swapDifferences } from '../../runtime/local/page-differences.ts'
+import { listFiles, sha256File, writeAtomic } from '../../node/system/files.ts'
+import { partOf } from './optional-parts.ts'
+import type { Packing } from './packing.ts'
+import { storeAs, storeGzipped } from './store-file.ts'
+import type { XzJob, XzSource } from './xz.ts'
+
+/**
+ * The parts that a first visit waits for, in one file: the engine, its libraries and the memory snapshot, in the order
+ * in which they are needed. The snapshot repeats much of the parts before it (a library's code, the engine's own data),
+ * so together they are a fifth smaller than separately.
+ */
+const FIRST = 'first.xz'
+
+const manifestOf = (image: string): ImageManifest =>
+  JSON.parse(fs.readFileSync(path.join(image, 'manifest.json'), 'utf8')) as ImageManifest
+const readFile = (image: string, file: ImageFile): Uint8Array =>
+  new Uint8Array(fs.readFileSync(path.join(image, file.path)))
+
+/** Writes the sandbox image into a site's folder sandbox/, each file once, and replaces what was there of it. */
+export async function packImage(image: string, folder: string, packing: Packing): Promise<void> {
+  const { target, xzOf = () => Promise.resolve(null), leftOut = [] } = packing
+  const manifest = manifestOf(image)
+  const read = (file: ImageFile): Uint8Array => readFile(image, file)
+  const earlier = listFiles(folder).filter((name) => !name.startsWith('worker.js'))
+  // The slow part comes first, so that an interrupted build leaves an earlier site whole.
+  const packed = target === 'local' ? null : await xzOf(firstJob(image))
+  for (const name of earlier) fs.rmSync(path.join(folder, name))
+  fs.mkdirSync(folder, { recursive: true })
+  if (packed !== null) fs.copyFileSync(packed, path.join(folder, FIRST))
+  const first = packed === null ? undefined : describeFirst(packed, manifest)
+  const smallest: XzSource = target === 'platform' && first ? xzOf : () => Promise.resolve(null)
+
+  const store = async (file: ImageFile): Promise<ImageFile> => {
+    if (first?.parts.includes(file.name ?? file.path)) return file
+    const part = partOf(file.path, leftOut)
+    if (part) return { ...file, leftOut: part.name }
+    const bytes = read(file)
+    const asDifferences = target === 'platform' && file.path === MORE_FILE
+    const job = { name: file.path, bytes, isMemory: asDifferences || file.path.includes('/memory/') }
+    const xz = await smallest(asDifferences ? { ...job, bytes: differences(bytes, read(manifest.snapshot!)) } : job)
+    if (xz === null) return storeGzipped(bytes, folder, file)
+    return storeAs('xz', xz, folder, asDifferences ? { ...file, asDifferences } : file)
+  }
+  const storeAll = (files: ImageFile[]): Promise<ImageFile[]> => Promise.all(files.map(store))
+  const [files, libs, optional, snapshot] = await Promise.all([
+    storeAll(manifest.files),
+    storeAll(manifest.libs),
+    storeAll(manifest.optional),
+    manifest.snapshot && store(manifest.snapshot),
+  ])
+  writeAtomic(
+    path.join(folder, 'manifest.json'),
+    JSON.stringify({ ...manifest, files, libs, optional, snapshot, first }),
+  )
+}
+
+/** Returns the files of the image that an engine needs to start: first those that it compiles, last the memory. */
+function firstFiles({ files, libs, snapshot }: ImageManifest): ImageFile[] {
+  const first = files.filter(
+    ({ path: name }) => !['site.zip', 'stdlib.zip', ...LAZY_ARCHIVES, MORE_FILE].includes(name),
+  )
+  const compiled = [...first, ...libs].filter(({ path: name }) => /\.(wasm|so)$/.test(name))
+  return [...new Set([...compiled, ...first, ...libs, ...(snapshot ? [snapshot] : [])])]
+}
+
+function firstJob(image: string): XzJob {
+  const manifest = manifestOf(image)
+  const parts = firstFiles(manifest).map((file) => {
+    const bytes = readFile(image, file)
+    if (file === manifest.snapshot) swapNearPointers(bytes)
+    return bytes
+  })
+  return { name: FIRST, bytes: Buffer.concat(parts), isMemory: true }
+}
+
+function describeFirst(packed: string, manifest: ImageManifest): PackedFiles {
+  return {
+    path: FIRST,
+    size: fs.statSync(packed).size,
+    sha256: sha256File(packed),
+    parts: firstFiles(manifest).map((part) => part.name ?? part.path),
+  }
+}
+
+function differences(extension: Uint8Array, snapshot: Uint8Array): Uint8Array {
+  const copy = extension.slice()
+  swapDifferences(copy, snapshot)
+  return copy
+}

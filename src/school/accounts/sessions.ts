@@ -1,0 +1,47 @@
+import type { Account, SignedIn } from '../../contract/school.ts'
+import type { Db } from '../database/tables.ts'
+import type { Caller } from '../http/route.ts'
+import { DAY } from '../limits.ts'
+import type { School } from '../school.ts'
+import { hashOf, newSecret } from '../secrets.ts'
+
+const LIFETIME = 30 * DAY
+
+export async function signIn(db: Db, user: string, now: number): Promise<SignedIn> {
+  const token = newSecret()
+  await db.deleteFrom('sessions').where('user_id', '=', user).where('expires_at', '<=', new Date(now)).execute()
+  await db
+    .insertInto('sessions')
+    .values({ hash: hashOf(token), user_id: user, expires_at: new Date(now + LIFETIME) })
+    .execute()
+  return { token, account: await accountOf(db, user) }
+}
+
+/** Returns whose session an Authorization header names. A session that is in use does not expire. */
+export async function callerOf({ db, now }: School, header: string | undefined): Promise<Caller | null> {
+  const token = /^Bearer (\S+)$/.exec(header ?? '')?.[1]
+  if (token === undefined) return null
+  const session = hashOf(token)
+  const found = await db
+    .selectFrom('sessions')
+    .innerJoin('users', 'users.id', 'sessions.user_id')
+    .select(['users.id', 'name', 'is_owner', 'expires_at'])
+    .where('hash', '=', session)
+    .executeTakeFirst()
+  const left = (found?.expires_at.getTime() ?? 0) - now()
+  if (found === undefined || left <= 0) return null
+  if (left < LIFETIME - DAY) {
+    const expires_at = new Date(now() + LIFETIME)
+    await db.updateTable('sessions').set({ expires_at }).where('hash', '=', session).execute()
+  }
+  return { id: found.id, name: found.name, isOwner: found.is_owner, session }
+}
+
+export async function accountOf(db: Db, id: string): Promise<Account> {
+  const { name, is_owner } = await db.selectFrom('users').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  const all = db.selectFrom('classes').select(['id', 'name']).orderBy('created_at').orderBy('name')
+  const classes = is_owner
+    ? (await all.execute()).map((one) => ({ ...one, role: 'instructor' as const }))
+    : await all.innerJoin('members', 'class_id', 'id').select('role').where('user_id', '=', id).execute()
+  return { id, name, isOwner: is_owner, classes }
+}

@@ -1,0 +1,61 @@
+import { requiredOf } from '../../contract/course-editions.ts'
+import { achievementsOf, courseTitleOf, type Achievement } from '../../grading/certify/achievements.ts'
+import type { Learner } from '../../grading/certify/awards.ts'
+import type { Terms } from '../../grading/certify/conditions.ts'
+import { shortId } from '../../grading/certify/register.ts'
+import type { Call } from '../http/route.ts'
+import { standingsOf } from '../submissions/standings.ts'
+import { profileOf } from './issuer.ts'
+import type { Registered } from './register.ts'
+
+/** The defaults of `faultline certify`. */
+export const TERMS: Terms = { pass: 1, conditions: undefined }
+
+export function achievementsAt({ school, origin }: Pick<Call, 'school' | 'origin'>): Achievement[] {
+  const lessons = [...school.course.lessons.values()].map(({ lesson }) => lesson)
+  return achievementsOf(courseTitleOf(lessons), requiredOf(lessons), profileOf(origin).url)
+}
+
+/** [SC27] The caller's official grades in a class, as `faultline certify` reads them from a file of results. */
+export async function resultsOf({ school, inClass, caller }: Call<'member'>): Promise<Learner> {
+  const standings = (await standingsOf(school, inClass.id, caller.id))(caller.id)
+  const isSitting = (id: string): boolean => school.course.lessons.get(id)!.lesson.sitting !== undefined
+  const bestSittings = standings.flatMap(({ lesson, best }) => (best !== null && isSitting(lesson) ? [best] : []))
+  const sittings =
+    bestSittings.length === 0
+      ? []
+      : await school.db.selectFrom('submissions').select(['id', 'grade']).where('id', 'in', bestSittings).execute()
+  const rows = standings.flatMap(({ lesson, points, pointsMax, best, attempts, isOverridden }) => {
+    if (points === null) return []
+    const sitting = sittings.find(({ id }) => id === best)?.grade?.sitting
+    return {
+      learner: caller.id,
+      lesson,
+      points,
+      pointsMax,
+      evidence: '',
+      attempts: Array.from({ length: attempts }, () => ({})),
+      best: best === null ? null : { grade: { sitting } },
+      override: isOverridden ? {} : null,
+    }
+  })
+  return { learner: caller.id, rows }
+}
+
+/**
+ * [SC29] Returns the badge that rules out a new one: a valid one for the same achievement, or a revoked one for anything
+ * within it. Badges from all classes count, so that joining another class does not undo a revocation.
+ */
+export function badgeInTheWay(
+  { id, lessons }: Achievement,
+  all: readonly Achievement[],
+  held: readonly Registered[],
+): Registered | undefined {
+  const within = all
+    .filter((other) => other.lessons.every((lesson) => lessons.some((own) => own.id === lesson.id)))
+    .map((other) => shortId(other.id))
+  return (
+    held.find(({ achievement, revoked, links }) => achievement === shortId(id) && revoked === null && links !== null) ??
+    held.find(({ achievement, revoked, isReplaceable }) => within.includes(achievement) && revoked && !isReplaceable)
+  )
+}

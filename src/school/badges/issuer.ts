@@ -1,0 +1,79 @@
+import type { TrustedIssuer } from '../../course/certify/check-badge.ts'
+import { dateText, type IssuerProfile } from '../../course/certify/credential.ts'
+import { makeKey, unlock, type Sign } from '../../course/certify/keys.ts'
+import { coloursOf, type Branding } from '../../grading/certify/issuer-settings.ts'
+import type { Call } from '../http/route.ts'
+import type { School } from '../school.ts'
+
+/** Where a school serves what `faultline certify` writes into an issuer's public folder. */
+export const PUBLIC_FOLDER = '/certificates'
+export const KEY_FILE = 'keys/1.json'
+
+/** A school starts without anybody to type a passphrase, so its key is only as secret as its database. */
+const PASSPHRASE = 'school'
+
+export const BRANDING: Branding = { colours: coloursOf() }
+
+type Asked = Pick<Call, 'school' | 'origin'>
+
+/** The issuer is named after the school's host, which is all that a verifier can confirm about it. */
+export function profileOf(origin: string): IssuerProfile {
+  const url = origin + PUBLIC_FOLDER
+  return { id: `${url}/issuer.json`, name: new URL(origin).hostname, url, statusList: `${url}/revoked.jwt` }
+}
+
+interface Key {
+  published: TrustedIssuer['keys'][number]
+  sign: Sign
+}
+
+/** Unlocking a key is slow by design. A process serves one origin. */
+const keys = new WeakMap<School, Promise<Key>>()
+
+/** [SC27] Returns the school's signing key, which is made at first use. Do not call it within a transaction. */
+export function keyOf({ school, origin }: Asked): Promise<Key> {
+  const key = keys.get(school) ?? loadKey(school, profileOf(origin).url)
+  keys.set(school, key)
+  key.catch(() => keys.delete(school))
+  return key
+}
+
+async function loadKey({ db, now }: School, url: string): Promise<Key> {
+  const stored = db.selectFrom('issuers').selectAll().where('url', '=', url)
+  if ((await stored.executeTakeFirst()) === undefined) {
+    const { jwk, locked } = await makeKey(PASSPHRASE)
+    // If another process was faster, its key counts.
+    await db
+      .insertInto('issuers')
+      .values({ url, jwk: JSON.stringify(jwk), locked, created_at: new Date(now()) })
+      .onConflict((earlier) => earlier.doNothing())
+      .execute()
+  }
+  const { jwk, locked, created_at } = await stored.executeTakeFirstOrThrow()
+  const kid = `${url}/${KEY_FILE}`
+  return { published: { kid, jwk, from: dateText(created_at) }, sign: await unlock(locked, PASSPHRASE, kid) }
+}
+
+/** [SC29] The badges that are no longer valid. Deleting an account withdraws its badges, or nobody could revoke them. */
+export async function invalidBadges({ db }: School): Promise<{ id: string; index: number; reason: string }[]> {
+  const rows = await db
+    .selectFrom('badge_statuses')
+    .leftJoin('badges', 'badges.id', 'badge_statuses.id')
+    .select(['badge_statuses.id', 'status_index', 'revoked'])
+    .where((is) => is.or([is('revoked', 'is not', null), is('token', 'is', null)]))
+    .orderBy('status_index')
+    .execute()
+  return rows.map(({ id, status_index, revoked }) => ({
+    id: `urn:uuid:${id}`,
+    index: status_index,
+    reason: revoked ?? 'Its holder has withdrawn it.',
+  }))
+}
+
+/** The content of issuer.json. */
+export async function trustedIssuerOf(asked: Asked): Promise<TrustedIssuer> {
+  const { id, name } = profileOf(asked.origin)
+  const badges = Object.fromEntries((await invalidBadges(asked.school)).map((one) => [one.id, one.reason]))
+  const revoked = { at: dateText(new Date(asked.school.now())), badges }
+  return { format: 'faultline-issuer', version: 1, id, name, keys: [(await keyOf(asked)).published], revoked }
+}

@@ -1,0 +1,77 @@
+import { bakedSvg } from '../../course/certify/bake-badge.ts'
+import { encryptBadge, parseNumber, publishedPath } from '../../course/certify/certificate-number.ts'
+import { readToken } from '../../course/certify/check-badge.ts'
+import { statusListOf } from '../../course/certify/status-list.ts'
+import { engravingOf } from '../../course/certify/wording.ts'
+import { certificatePage } from '../../grading/certify/certificate.ts'
+import { verifierPage } from '../../grading/certify/verifier-page.ts'
+import { notFound, Refusal, route, type Call } from '../http/route.ts'
+import { BRANDING, invalidBadges, KEY_FILE, keyOf, profileOf, PUBLIC_FOLDER, trustedIssuerOf } from './issuer.ts'
+
+type Asked = Call<'anyone'>
+
+const HTML = { 'content-type': 'text/html; charset=utf-8', 'referrer-policy': 'no-referrer', 'x-robots-tag': 'noindex' }
+/** Other verifiers may run in a page of another site. */
+const forVerifiers = (type: string) => ({ 'content-type': type, 'access-control-allow-origin': '*' })
+
+const file = (name: string, headers: Record<string, string>, content: (call: Asked) => Promise<string | Uint8Array>) =>
+  route({
+    method: 'GET',
+    path: `${PUBLIC_FOLDER}/${name}`,
+    access: 'anyone',
+    handle: async (call) => new Response((await content(call)) as BodyInit, { headers }),
+  })
+
+async function publishedAt({ school }: Asked, path: string): Promise<{ token: string; revoked: string | null }> {
+  const found = await school.db
+    .selectFrom('badges')
+    .innerJoin('badge_statuses', 'badge_statuses.id', 'badges.id')
+    .select(['token', 'revoked'])
+    .where('path', '=', path)
+    .executeTakeFirst()
+  if (found === undefined) throw notFound('certificate')
+  return { ...found, token: found.token! }
+}
+
+/** The valid badge whose number is in the path. */
+async function numbered(call: Asked): Promise<string> {
+  const { token, revoked } = await publishedAt(call, await publishedPath(parseNumber(call.params['number']!) ?? ''))
+  if (revoked !== null) throw new Refusal(410, `This certificate was revoked: ${revoked}`)
+  return token
+}
+
+/** [SC28] What anybody may read. A badge is found only by its number, which cannot be guessed or listed. */
+export const PUBLIC_BADGE_ROUTES = [
+  // This is the address that a printed certificate shows.
+  ...[PUBLIC_FOLDER, `${PUBLIC_FOLDER}/`].map((path) =>
+    route({
+      method: 'GET',
+      path,
+      access: 'anyone',
+      handle: async ({ origin }) =>
+        new Response(null, { status: 302, headers: { location: `${origin}${PUBLIC_FOLDER}/verify.html` } }),
+    }),
+  ),
+  file('verify.html', HTML, async (call) =>
+    verifierPage({ settings: profileOf(call.origin), branding: BRANDING, trusted: await trustedIssuerOf(call) }),
+  ),
+  file('issuer.json', forVerifiers('application/json'), async (call) => JSON.stringify(await trustedIssuerOf(call))),
+  file(KEY_FILE, forVerifiers('application/json'), async (call) => {
+    const { jwk, kid } = (await keyOf(call)).published
+    return JSON.stringify({ ...jwk, kid, alg: 'RS256', use: 'sig', iss: profileOf(call.origin).id })
+  }),
+  file('revoked.jwt', forVerifiers('application/jwt'), async (call) => {
+    const indexes = (await invalidBadges(call.school)).map(({ index }) => index)
+    return (await keyOf(call)).sign(statusListOf(profileOf(call.origin), indexes, new Date(call.school.now())))
+  }),
+  file('badges/:file', { 'content-type': 'application/octet-stream' }, async (call) =>
+    encryptBadge((await publishedAt(call, `badges/${encodeURIComponent(call.params['file']!)}`)).token),
+  ),
+  file(':number/certificate.html', HTML, async (call) =>
+    certificatePage(await numbered(call), profileOf(call.origin), BRANDING),
+  ),
+  file(':number/badge.svg', { 'content-type': 'image/svg+xml', 'content-disposition': 'attachment' }, async (call) => {
+    const token = await numbered(call)
+    return bakedSvg(token, engravingOf(readToken(token)!.badge), BRANDING.colours)
+  }),
+]

@@ -1,0 +1,102 @@
+import * as z from 'zod/mini'
+import type { Offer } from '../../contract/school-teach.ts'
+import { missingFor } from '../../grading/certify/awards.ts'
+import { shortId } from '../../grading/certify/register.ts'
+import { idIn, notFound, route, type Call } from '../http/route.ts'
+import { achievementsAt, badgeInTheWay, resultsOf, TERMS } from './earned.ts'
+import { issueBadge } from './issue.ts'
+import { PUBLIC_BADGE_ROUTES } from './public-routes.ts'
+import { badgesOf } from './register.ts'
+
+const LONGEST_REASON = 200
+
+const reasonField = z
+  .string()
+  .check(
+    z.trim(),
+    z.minLength(1, 'Give a reason.'),
+    z.maxLength(LONGEST_REASON, `A reason can have up to ${LONGEST_REASON} characters.`),
+    z.regex(/^\P{Cc}*$/u, 'A reason cannot contain control characters.'),
+  )
+
+/** Changes a badge of the class, and returns its id. */
+async function setReplaceable(
+  { school, inClass, params }: Call<'instructor'>,
+  is_replaceable: boolean,
+): Promise<string> {
+  const id = idIn(params['badge'], 'certificate')
+  const own = school.db.updateTable('badges').where('id', '=', id).where('class_id', '=', inClass.id)
+  if (!(await own.set({ is_replaceable }).returning('id').executeTakeFirst())) throw notFound('certificate')
+  return id
+}
+
+/** [SC27, SC29] Learners ask for badges and withdraw them, and instructors revoke them. */
+export const BADGE_ROUTES = [
+  ...PUBLIC_BADGE_ROUTES,
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/offers',
+    access: 'member',
+    async handle(call): Promise<Offer[]> {
+      const [all, results] = [achievementsAt(call), await resultsOf(call)]
+      const held = await badgesOf(call.school.db, call.origin, { user_id: call.caller.id })
+      return all.map((achievement) => ({
+        id: shortId(achievement.id),
+        title: achievement.name,
+        lessons: achievement.lessons.length,
+        missing: missingFor(results, achievement, TERMS.pass, []).map(({ title, reason }) => ({ title, reason })),
+        badge: badgeInTheWay(achievement, all, held) ?? null,
+      }))
+    },
+  }),
+  route({
+    method: 'POST',
+    path: '/api/classes/:class/badges',
+    access: 'member',
+    body: z.object({ offer: z.string() }),
+    handle: (call) => issueBadge(call, call.body.offer),
+  }),
+  route({
+    method: 'GET',
+    path: '/api/account/badges',
+    access: 'signed-in',
+    handle: ({ school, origin, caller }) => badgesOf(school.db, origin, { user_id: caller.id }),
+  }),
+  route({
+    method: 'DELETE',
+    path: '/api/account/badges/:badge',
+    access: 'signed-in',
+    async handle({ school, caller, params }) {
+      const id = idIn(params['badge'], 'certificate')
+      const own = school.db.updateTable('badges').where('id', '=', id).where('user_id', '=', caller.id)
+      if (!(await own.set({ token: null, path: null }).returning('id').executeTakeFirst()))
+        throw notFound('certificate')
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/badges',
+    access: 'instructor',
+    handle: ({ school, origin, inClass }) => badgesOf(school.db, origin, { class_id: inClass.id }),
+  }),
+  route({
+    method: 'POST',
+    path: '/api/classes/:class/badges/:badge/revocation',
+    access: 'instructor',
+    body: z.object({ reason: reasonField }),
+    async handle(call) {
+      const id = await setReplaceable(call, false)
+      await call.school.db
+        .updateTable('badge_statuses')
+        .set({ revoked: call.body.reason })
+        .where('id', '=', id)
+        .execute()
+    },
+  }),
+  route({
+    method: 'POST',
+    path: '/api/classes/:class/badges/:badge/replacement',
+    access: 'instructor',
+    handle: async (call) => void (await setReplaceable(call, true)),
+  }),
+]

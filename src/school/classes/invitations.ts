@@ -1,0 +1,96 @@
+import { sql } from 'kysely'
+import * as z from 'zod/mini'
+import type { Invitation, Role } from '../../contract/school.ts'
+import type { Db } from '../database/tables.ts'
+import { Refusal } from '../http/route.ts'
+import { DAY } from '../limits.ts'
+import type { School } from '../school.ts'
+import { hashOf, newSecret } from '../secrets.ts'
+
+/** The secret in an invitation's link, or the id of a class with open enrolment. */
+export const codeField = z.string().check(z.maxLength(100))
+
+/** A link for learners serves a whole class. One that gives more rights works only once. */
+const TERMS = {
+  learner: { uses_left: null, days: 180 },
+  instructor: { uses_left: 1, days: 7 },
+  owner: { uses_left: 1, days: 1 },
+}
+
+/** The secret is behind the hash, so that it reaches no server's log. */
+export async function invite(
+  { db, now }: School,
+  origin: string,
+  class_id: string | null,
+  role: Invitation['role'],
+): Promise<{ link: string; expires: number }> {
+  const [code, { uses_left, days }] = [newSecret(), TERMS[role]]
+  const expires = now() + days * DAY
+  await db
+    .insertInto('invitations')
+    .values({ hash: hashOf(code), class_id, role, uses_left, expires_at: new Date(expires) })
+    .execute()
+  return { link: `${origin}/#/school/join/${code}`, expires }
+}
+
+/** Returns a link that makes an owner, and withdraws earlier ones. Unless `isForced`, a school gets only one owner. */
+export async function ownerLink(school: School, origin: string, isForced = false): Promise<string | null> {
+  const owner = await school.db.selectFrom('users').select('id').where('is_owner', '=', true).executeTakeFirst()
+  if (owner !== undefined && !isForced) return null
+  await school.db.deleteFrom('invitations').where('role', '=', 'owner').execute()
+  return (await invite(school, origin, null, 'owner')).link
+}
+
+const gone = (): Refusal =>
+  new Refusal(410, 'This invitation has expired, was withdrawn or was used already. Ask for a new link.')
+
+export async function invitationOf(
+  db: Db,
+  code: string,
+  now: number,
+): Promise<Invitation & { classId: string | null }> {
+  const invitation = await db
+    .selectFrom('invitations')
+    .leftJoin('classes', 'classes.id', 'class_id')
+    .select(['role', 'class_id as classId', 'name as className'])
+    .where('hash', '=', hashOf(code))
+    .where('expires_at', '>', new Date(now))
+    .where(sql<boolean>`uses_left is distinct from 0`)
+    .executeTakeFirst()
+  if (invitation !== undefined) return invitation
+  const open = (await openClasses(db)).find(({ id }) => id === code)
+  if (open === undefined) throw gone()
+  return { role: 'learner', classId: open.id, className: open.name }
+}
+
+export const openClasses = (db: Db): Promise<{ id: string; name: string }[]> =>
+  db.selectFrom('classes').select(['id', 'name']).where('is_open', '=', true).orderBy('name').execute()
+
+/** Gives a user what an invitation offers. `db` is a transaction. */
+export async function accept(db: Db, code: string, user: string, now: number): Promise<void> {
+  const { role, classId } = await invitationOf(db, code, now)
+  if (role !== 'learner') {
+    // Of two requests with one link, the second waits for this row, and then finds it used.
+    const unused = db.updateTable('invitations').where('hash', '=', hashOf(code)).where('uses_left', '>', 0)
+    if (
+      !(await unused
+        .set('uses_left', sql`uses_left - 1`)
+        .returning('hash')
+        .executeTakeFirst())
+    )
+      throw gone()
+  }
+  if (role === 'owner') await db.updateTable('users').set({ is_owner: true }).where('id', '=', user).execute()
+  else await enrol(db, classId!, user, role, now)
+}
+
+/** An instructor who follows the learners' link stays an instructor. */
+export async function enrol(db: Db, class_id: string, user_id: string, role: Role, now: number): Promise<void> {
+  await db
+    .insertInto('members')
+    .values({ class_id, user_id, role, joined_at: new Date(now) })
+    .onConflict((known) =>
+      role === 'learner' ? known.doNothing() : known.columns(['class_id', 'user_id']).doUpdateSet({ role }),
+    )
+    .execute()
+}

@@ -1,0 +1,70 @@
+import { randomUUID } from 'node:crypto'
+import type { Ending } from '../../contract/school-exams.ts'
+import { SITTING_FILE, type SittingRecord } from '../../contract/sitting.ts'
+import type { Db } from '../database/tables.ts'
+import { Refusal } from '../http/route.ts'
+import type { School } from '../school.ts'
+import { submit } from '../submissions/submit.ts'
+import { actionsOf } from './actions.ts'
+import type { Sitting } from './tables.ts'
+
+/** [SC34] Ends a sitting that the transaction `db` has locked, and submits it. */
+export async function end(school: School, db: Db, sitting: Sitting, ending: Ending): Promise<Sitting> {
+  const isExpired = ending === 'expired'
+  const change = {
+    ending,
+    // It is no later for the school having been down.
+    ended_at: isExpired ? sitting.ends_at : new Date(school.now()),
+    reached: isExpired ? sitting.time_limit : sitting.reached,
+  }
+  await db.updateTable('sittings').set(change).where('id', '=', sitting.id).execute()
+  return submitted(school, db, { ...sitting, ...change })
+}
+
+async function submitted(school: School, db: Db, sitting: Sitting): Promise<Sitting> {
+  const { class_id, user_id, lesson, edition, seed, report, versions } = sitting
+  const record: SittingRecord = {
+    format: 'faultline-sitting',
+    version: 1,
+    lesson,
+    edition,
+    seed,
+    commands: await actionsOf(db, sitting),
+    handedIn: sitting.reached,
+    report,
+    hash: '',
+    versions,
+  }
+  const work = { id: randomUUID(), class_id, user_id, lesson, files: { [SITTING_FILE]: JSON.stringify(record) } }
+  try {
+    await submit({ ...school, now: () => sitting.ended_at!.getTime() }, db, work)
+  } catch (error) {
+    // The candidate has too many submissions waiting. The sitting has ended all the same, and `settle` tries again.
+    if (error instanceof Refusal && error.status === 429) return sitting
+    throw error
+  }
+  await db.updateTable('sittings').set({ submission_id: work.id }).where('id', '=', sitting.id).execute()
+  return { ...sitting, submission_id: work.id }
+}
+
+/** [SC35] Ends a locked sitting whose time is up, and submits one that could not be submitted when it ended. */
+export async function settle(school: School, db: Db, sitting: Sitting): Promise<Sitting> {
+  if (sitting.ending !== null) return sitting.submission_id === null ? submitted(school, db, sitting) : sitting
+  return sitting.ends_at.getTime() <= school.now() ? end(school, db, sitting, 'expired') : sitting
+}
+
+/** Settles the sittings of everybody, or of one user. */
+export async function settleAll(school: School, user?: string): Promise<void> {
+  const due = await school.db
+    .selectFrom('sittings')
+    .select('id')
+    .where('submission_id', 'is', null)
+    .where((where) => where('ends_at', '<=', new Date(school.now())).or('ending', 'is not', null))
+    .$if(user !== undefined, (all) => all.where('user_id', '=', user!))
+    .execute()
+  for (const { id } of due)
+    await school.db.transaction().execute(async (db) => {
+      const sitting = await db.selectFrom('sittings').selectAll().where('id', '=', id).forUpdate().executeTakeFirst()
+      if (sitting) await settle(school, db, sitting)
+    })
+}

@@ -1,0 +1,92 @@
+import { Hono, type Context } from 'hono'
+import { bodyLimit } from 'hono/body-limit'
+import { routePath } from 'hono/route'
+import { RateLimiterMemory, type RateLimiterRes } from 'rate-limiter-flexible'
+import type { Refused } from '../../contract/school.ts'
+import { callerOf } from '../accounts/sessions.ts'
+import { LIMITS } from '../limits.ts'
+import { HEALTH } from '../ops/routes.ts'
+import type { School } from '../school.ts'
+import { admit } from './access.ts'
+import { notFound, Refusal, type Call, type Route } from './route.ts'
+
+/** `address`: where the request comes from. */
+interface Environment {
+  Bindings: { address: string }
+  Variables: { admitted: Pick<Call, 'caller' | 'inClass'> }
+}
+
+export type App = Hono<Environment>
+
+/** Is told of each response. */
+export type Observer = (one: { method: string; route: string; status: number; ms: number }) => void
+
+/** Serves the routes. Every request passes the same steps: rate limit, access, size limit, schema. */
+export function createApp(school: School, origin: string, routes: readonly Route[], observe?: Observer): App {
+  const app: App = new Hono()
+  const ofAccounts = new RateLimiterMemory({ points: LIMITS.requestsOfAccount, duration: 60 })
+  const ofAddresses = new RateLimiterMemory({ points: LIMITS.requestsOfAddress, duration: 60 })
+
+  app.use(async (c, next) => {
+    const began = performance.now()
+    await next()
+    c.header('cache-control', 'no-store')
+    c.header('x-content-type-options', 'nosniff')
+    // The route's pattern is logged instead of its path, which may contain a secret.
+    const route = routePath(c, -1)
+    const one = { method: c.req.method, route, status: c.res.status, ms: Math.round(performance.now() - began) }
+    observe?.(one)
+    if (route !== HEALTH || !c.res.ok) school.log.info({ ...one, user: c.get('admitted')?.caller?.id }, 'request')
+  })
+  for (const { method, path, access, body, limit = LIMITS.body, handle } of routes) {
+    app.on(
+      method,
+      path,
+      async (c, next) => {
+        const caller = await callerOf(school, c.req.header('authorization'))
+        await (caller ? ofAccounts.consume(caller.id) : ofAddresses.consume(c.env.address)).catch(tooMany)
+        c.set('admitted', { caller, inClass: await admit(school.db, access, caller, c.req.param()) })
+        await next()
+      },
+      bodyLimit({ maxSize: limit, onError: () => tooLarge(limit) }),
+      async (c) => {
+        const call = { school, origin, params: c.req.param(), body: body && (await bodyOf(c, body)) }
+        const result = await handle({ ...call, ...c.get('admitted'), request: c.req.raw })
+        if (result instanceof Response) return result
+        return result === undefined ? c.body(null, 204) : Response.json(result)
+      },
+    )
+  }
+  app.notFound(() => responseTo(notFound('address')))
+  app.onError((err) => {
+    if (err instanceof Refusal) return responseTo(err)
+    school.log.error({ err }, 'a request failed')
+    return responseTo(new Refusal(500, 'The school had an error. Try again in a moment.'))
+  })
+  return app
+}
+
+async function bodyOf(c: Context, schema: NonNullable<Route['body']>): Promise<unknown> {
+  const json: unknown = await c.req.json().catch(() => {
+    throw new Refusal(400, 'The request’s body is not JSON.')
+  })
+  const { data, error } = schema.safeParse(json)
+  if (error === undefined) return data
+  const { path, message } = error.issues[0]!
+  throw new Refusal(422, message.endsWith('.') ? message : `${path.join('.') || 'The body'}: ${message}.`)
+}
+
+function tooMany({ msBeforeNext }: RateLimiterRes): never {
+  const seconds = Math.ceil(msBeforeNext / 1000)
+  throw new Refusal(429, `There were too many requests. Try again in ${seconds} s.`, seconds)
+}
+
+function tooLarge(limit: number): never {
+  throw new Refusal(413, `This is too large: the school accepts up to ${limit / 1024} KiB here.`)
+}
+
+const responseTo = ({ status, message, retryAfter }: Refusal): Response =>
+  Response.json({ message } satisfies Refused, {
+    status,
+    headers: retryAfter === undefined ? {} : { 'retry-after': String(retryAfter) },
+  })

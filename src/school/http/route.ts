@@ -1,0 +1,64 @@
+import type { ContentfulStatusCode } from 'hono/utils/http-status'
+import type * as z from 'zod/mini'
+import type { Role } from '../../contract/school.ts'
+import type { School } from '../school.ts'
+
+/**
+ * Who may call a route. `member` and `instructor` refer to the class in its path, as `:class`. Whatever else the path
+ * names, the handler has to look for within that class, or among the caller's own things.
+ */
+export type Access = 'anyone' | 'signed-in' | 'member' | 'instructor' | 'owner'
+
+export interface Caller {
+  id: string
+  name: string
+  isOwner: boolean
+  /** The hash of the session's token. */
+  session: string
+}
+
+export interface Call<Who extends Access = Access, Body = unknown> {
+  school: School
+  /** The school's public address, without a path. */
+  origin: string
+  request: Request
+  params: Record<string, string>
+  body: Body
+  caller: Who extends 'anyone' ? Caller | null : Caller
+  /** The class in the path, and the caller's role there. */
+  inClass: Who extends 'member' | 'instructor' ? { id: string; role: Role } : null
+}
+
+export interface Route<Who extends Access = Access, Body = unknown> {
+  method: 'GET' | 'POST' | 'PUT' | 'DELETE'
+  path: string
+  access: Who
+  /** The schema of the JSON body. Without one, the body is left in `request`. */
+  body?: z.ZodMiniType<Body>
+  /** The most bytes in the body, if that is more than usual. */
+  limit?: number
+  /** Returns a Response, a value to send as JSON, or nothing. */
+  handle(call: Call<Who, Body>): Promise<unknown>
+}
+
+export const route = <Who extends Access, Body>(one: Route<Who, Body>): Route => one as unknown as Route
+
+/** Ends a request with an error response. `message` says what happened and what the user can do. */
+export class Refusal extends Error {
+  readonly status: ContentfulStatusCode
+  /** In seconds. */
+  readonly retryAfter: number | undefined
+  constructor(status: ContentfulStatusCode, message: string, retryAfter?: number) {
+    super(message)
+    this.status = status
+    this.retryAfter = retryAfter
+  }
+}
+
+/** Returns an id from a path. PostgreSQL would answer anything but a UUID with an error. */
+export function idIn(text: string | undefined, what: string): string {
+  if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(text ?? '')) throw notFound(what)
+  return text!
+}
+
+export const notFound = (what: string): Refusal => new Refusal(404, `There is no such ${what}.`)

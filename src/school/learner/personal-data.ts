@@ -1,0 +1,69 @@
+import { sql } from 'kysely'
+import type { Grade } from '../../grading/grader.ts'
+import type { Db } from '../database/tables.ts'
+import { Refusal } from '../http/route.ts'
+import { resultShownToLearner } from '../submissions/result.ts'
+
+/** Columns with one of these words in their name would let somebody sign in, or give an exam away. */
+const SECRET = /(^|_)(hash|secret|token|key|challenge|nonce|seed)s?(_|$)/
+/** Rows are read a few at a time, because each may hold a whole submission. */
+const PAGE = 25
+
+type Row = Record<string, unknown>
+
+/** Finds the tables with personal data in the catalogue, so that a new one cannot be forgotten. */
+async function personalTables(db: Db): Promise<{ name: string; order: string }[]> {
+  const { rows } = await sql<{ name: string; order: string }>`
+    select t.relname::text as name, coalesce((
+      select string_agg(quote_ident(a.attname), ', ' order by a.attnum)
+      from pg_index i join pg_attribute a on a.attrelid = t.oid and a.attnum = any(i.indkey)
+      where i.indrelid = t.oid and i.indisprimary
+    ), 'ctid') as "order"
+    from pg_class t join pg_attribute c on c.attrelid = t.oid and c.attname = 'user_id'
+    where t.relkind = 'r' and t.relnamespace = (select oid from pg_namespace where nspname = current_schema())
+    order by 1`.execute(db)
+  return rows
+}
+
+/** A grade holds the messages of hidden checks. */
+const withoutSecrets = (row: Row): Row =>
+  Object.fromEntries(
+    Object.entries(row)
+      .filter(([column]) => !SECRET.test(column))
+      .map(([column, value]) => [column, column === 'grade' && value ? resultShownToLearner(value as Grade) : value]),
+  )
+
+/** [SC16] Yields the text of a JSON object with somebody's rows, by table. */
+export async function* personalData(db: Db, user: string): AsyncGenerator<string> {
+  const account = await db.selectFrom('users').selectAll().where('id', '=', user).execute()
+  yield `{\n"users": ${JSON.stringify(account.map(withoutSecrets))}`
+  for (const { name, order } of await personalTables(db)) {
+    yield `,\n${JSON.stringify(name)}: [`
+    for (let done = 0; ; done += PAGE) {
+      const { rows } = await sql<Row>`select * from ${sql.id(name)} where user_id = ${user}
+        order by ${sql.raw(order)} limit ${PAGE} offset ${done}`.execute(db)
+      for (const [i, row] of rows.entries())
+        yield `${done + i > 0 ? ',' : ''}\n  ${JSON.stringify(withoutSecrets(row))}`
+      if (rows.length < PAGE) break
+    }
+    yield ']'
+  }
+  yield '\n}\n'
+}
+
+/** [SC17] `db` is a transaction. The other tables follow by `on delete cascade`. */
+export async function deleteAccount(db: Db, user: string): Promise<void> {
+  // The lock keeps two owners from leaving at the same moment.
+  const owners = await db
+    .selectFrom('users')
+    .select('id')
+    .where('is_owner', '=', true)
+    .orderBy('id')
+    .forUpdate()
+    .execute()
+  if (owners.length === 1 && owners[0]!.id === user)
+    throw new Refusal(409, 'You are the school’s only owner, so your account cannot be deleted until it has another.')
+  // A challenge may precede its account, so it has no foreign key.
+  await db.deleteFrom('challenges').where('user_id', '=', user).execute()
+  await db.deleteFrom('users').where('id', '=', user).execute()
+}

@@ -1,0 +1,83 @@
+import { Readable } from 'node:stream'
+import * as z from 'zod/mini'
+import { lessonProgressSchema } from '../../contract/lesson-progress.ts'
+import {
+  savedDraftSchema,
+  WORK_LIMITS,
+  type OwnSubmission,
+  type WorkKind,
+  type WorkKinds,
+} from '../../contract/school-learner.ts'
+import { notFound, Refusal, route, type Call } from '../http/route.ts'
+import { shownToLearner } from '../submissions/result.ts'
+import { deleteAccount, personalData } from './personal-data.ts'
+import { changesSince, saveWork } from './saved-work.ts'
+
+const revision = z.int().check(z.minimum(0))
+const revisions = z.record(z.string(), revision)
+
+function lessonIn({ school, params }: Call<'signed-in'>): string {
+  const id = `${params['part']}/${params['lesson']}`
+  if (!school.course.lessons.has(id)) throw notFound('lesson')
+  return id
+}
+
+const saving = (kind: WorkKind, value: z.ZodMiniType<WorkKinds[WorkKind]>) =>
+  route({
+    method: 'PUT',
+    path: `/api/${kind}/:part/:lesson`,
+    access: 'signed-in',
+    limit: WORK_LIMITS.lesson,
+    body: z.object({ follows: revision, value }),
+    handle: async (call) => saveWork(call.school, { user_id: call.caller.id, kind, lesson: lessonIn(call) }, call.body),
+  })
+
+/** What belongs to an account. No path names a user: each route works on the caller's own rows. */
+export const LEARNER_ROUTES = [
+  saving('drafts', savedDraftSchema),
+  saving('progress', lessonProgressSchema),
+  route({
+    method: 'POST',
+    path: '/api/account/changes',
+    access: 'signed-in',
+    body: z.object({ drafts: revisions, progress: revisions }),
+    handle: ({ school, caller, body }) => changesSince(school.db, caller.id, body),
+  }),
+  route({
+    method: 'GET',
+    path: '/api/account/submissions/:part/:lesson',
+    access: 'signed-in',
+    async handle(call): Promise<OwnSubmission[]> {
+      const latest = await call.school.db
+        .selectFrom('submissions')
+        .select(['id', 'class_id', 'lesson', 'at', 'grade'])
+        .where('user_id', '=', call.caller.id)
+        .where('lesson', '=', lessonIn(call))
+        .orderBy('at', 'desc')
+        .limit(WORK_LIMITS.listed)
+        .execute()
+      return latest.map((one) => ({ ...shownToLearner(one), classId: one.class_id }))
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/api/account/data',
+    access: 'signed-in',
+    async handle({ school, caller }) {
+      const bytes = Readable.from(personalData(school.db, caller.id), { objectMode: false })
+      return new Response(Readable.toWeb(bytes) as ReadableStream, { headers: { 'content-type': 'application/json' } })
+    },
+  }),
+  route({
+    method: 'POST',
+    path: '/api/account/deletion',
+    access: 'signed-in',
+    body: z.object({ name: z.string() }),
+    async handle({ school, caller, body }) {
+      const plain = (name: string): string => name.normalize().replace(/\s+/g, ' ').trim()
+      if (plain(body.name) !== plain(caller.name))
+        throw new Refusal(422, `Nothing was deleted. To confirm, type your name exactly: “${caller.name}”.`)
+      await school.db.transaction().execute((db) => deleteAccount(db, caller.id))
+    },
+  }),
+]

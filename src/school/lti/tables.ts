@@ -1,0 +1,57 @@
+import type { JWK } from 'jose'
+import type { Generated, Selectable } from 'kysely'
+import type { ScoreState } from '../../contract/school-lti.ts'
+import type { Json } from '../database/json.ts'
+
+export interface LtiTables {
+  /** One row: the private key with which the school signs its messages to platforms. */
+  lti_keys: { is_only: Generated<boolean>; jwk: Json<JWK> }
+  lti_platforms: {
+    id: Generated<string>
+    site: string
+    issuer: string
+    client_id: string
+    deployments: string
+    auth_url: string
+    token_url: string
+    keys_url: string
+  }
+  /** A login that has begun. `response`: the form that the platform has posted for it, not yet verified. */
+  lti_logins: {
+    state: string
+    proof_hash: string
+    nonce: string
+    platform_id: string
+    response: Json<Record<string, string> | null> | null
+    expires_at: Date
+  }
+  /** A request for deep linking that waits for the instructor's choice. */
+  lti_choices: {
+    hash: string
+    platform_id: string
+    request: Json<{ deployment: string; returnUrl: string; isMultiple: boolean; data?: unknown }>
+    expires_at: Date
+  }
+  lti_identities: { user_id: string; realm: string; subject: string }
+  /** `platform_id`: the registration that has given `roster_url`. */
+  lti_courses: {
+    class_id: string
+    realm: string
+    context: string
+    platform_id: string | null
+    roster_url: string | null
+  }
+  /** A line item, which is a column of the platform's gradebook. */
+  lti_columns: { id: Generated<string>; class_id: string; lesson: string; platform_id: string; url: string }
+  /** `sent`: the figure that the platform has. It is null if it has none, and '' if that is not known. */
+  lti_scores: {
+    column_id: string
+    user_id: string
+    revision: Generated<number>
+    state: ScoreState
+    problem: Generated<string>
+    sent: string | null
+  }
+}
+
+export type Platform = Selectable<LtiTables['lti_platforms']>

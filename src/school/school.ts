@@ -1,0 +1,55 @@
+import type { Logger } from 'pino'
+import { gradedLessons } from '../grading/course.ts'
+import type { GradedLesson } from '../grading/grader.ts'
+import { NOTHING_WITHHELD, readWithheld, type Withheld } from '../grading/grading-yaml.ts'
+import { migrate } from './database/migrate.ts'
+import { openDatabase, type DatabasePlace } from './database/open.ts'
+import type { Db } from './database/tables.ts'
+import { openQueue, type Queue } from './queue.ts'
+
+/** The course as it is graded. */
+export interface SchoolCourse {
+  /** The folder that was given for it. */
+  folder: string
+  /** '' if it has none. */
+  title: string
+  /** By their ids, in the order of the course. */
+  lessons: ReadonlyMap<string, GradedLesson>
+  withheld: Withheld
+}
+
+/** What the server's routes and the workers' jobs work with. */
+export interface School {
+  course: SchoolCourse
+  db: Db
+  queue: Queue
+  log: Logger
+  /** In ms since 1970. Nothing else reads the clock. */
+  now(): number
+  close(): Promise<void>
+}
+
+export async function readSchoolCourse(folder: string, withheldFolder?: string): Promise<SchoolCourse> {
+  const course = await gradedLessons(folder, undefined, 'faultline serve COURSE')
+  const withheld = withheldFolder === undefined ? NOTHING_WITHHELD : await readWithheld(withheldFolder, course.ids)
+  return { folder, title: course.title, lessons: await course.with(withheld), withheld }
+}
+
+export async function openSchool(place: DatabasePlace, given: Pick<School, 'course' | 'log' | 'now'>): Promise<School> {
+  const database = await openDatabase(place, given.log)
+  const queue = await migrate(database.db)
+    .then(() => openQueue(database, given.log))
+    .catch(async (error: unknown) => {
+      await database.close()
+      throw error
+    })
+  return {
+    ...given,
+    db: database.db,
+    queue,
+    async close() {
+      await queue.boss.stop({ graceful: false })
+      await database.close()
+    },
+  }
+}

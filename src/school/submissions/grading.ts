@@ -1,0 +1,79 @@
+import { GRADED_RUNS } from '../../contract/grade.ts'
+import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
+import { gradeKey, Grader, variantFor, type Grade } from '../../grading/grader.ts'
+import { GRACE_MS } from '../limits.ts'
+import { courseDigest, isServed } from '../ops/served-course.ts'
+import type { Jobs } from '../queue.ts'
+import type { School } from '../school.ts'
+import { recordGrade, ungraded } from './record.ts'
+
+export interface GradingOptions {
+  /** How many submissions are graded at a time. */
+  jobs: number
+  /** As for `faultline grade`. */
+  seconds: number
+  randomRuns?: number
+}
+
+/** After so many failures of the machine, a submission is returned without a grade. The queue allows more attempts. */
+const MOST_RETRIES = 12
+
+/** [SC3] Grades submissions from the queue, each in the sandbox of `faultline grade`. Returns a function that stops. */
+export async function startGrading(school: School, options: GradingOptions): Promise<() => Promise<void>> {
+  const { boss } = school.queue
+  const stopped = new AbortController()
+  const digest = courseDigest(school.course, options.randomRuns)
+  const graders = Array.from({ length: options.jobs }, () => new Grader())
+  const work = { groupConcurrency: 1, pollingIntervalSeconds: 0.5, includeMetadata: true } as const
+  for (const grader of graders) {
+    const worker: string = await boss.work<Jobs['grade'], void, typeof work>('grade', work, async ([job]) => {
+      // [SC52] The job goes back to the queue, for a worker that has the server's course.
+      if (!(await isServed(school.db, digest))) throw new Error('the server has another course')
+      const attempt = { ended: AbortSignal.any([stopped.signal, job!.signal]), isLast: job!.retryCount >= MOST_RETRIES }
+      await gradeSubmission(school, job!.data.submission, grader, { ...options, ...attempt })
+      // More may be waiting, so this worker asks again at once instead of at its next poll.
+      boss.notifyWorker(worker)
+    })
+  }
+  // [SC57] What is not graded in time goes back to the queue.
+  return async () => {
+    const late = setTimeout(() => stopped.abort(), GRACE_MS)
+    await boss.offWork('grade', { wait: true })
+    clearTimeout(late)
+    for (const grader of graders) grader.dispose()
+  }
+}
+
+interface Attempt extends GradingOptions {
+  ended: AbortSignal
+  isLast: boolean
+}
+
+async function gradeSubmission(school: School, id: string, grader: Grader, attempt: Attempt): Promise<void> {
+  const { db, course, log } = school
+  const submission = await db.selectFrom('submissions').selectAll().where('id', '=', id).executeTakeFirst()
+  // Its learner has deleted their account, or an earlier attempt got further than the queue knows.
+  if (submission === undefined || submission.key !== null) return
+  const lesson = course.lessons.get(submission.lesson)
+  const { seconds, randomRuns = GRADED_RUNS, ended } = attempt
+  let [key, grade] = ['', ungraded(`the course no longer has the lesson ${submission.lesson}`)]
+  if (lesson !== undefined) {
+    const graded = variantFor(lesson, submission.files)
+    const files = withCurrentStarter(graded, submission.files)
+    key = gradeKey(graded, files, '', randomRuns)
+    try {
+      grade = (await knownGrade(school, key)) ?? (await grader.grade(graded, files, '', { seconds, randomRuns, ended }))
+    } catch (err) {
+      log.error({ err, submission: id }, 'the grader failed')
+      grade = { ...ungraded('the grader failed'), isTransient: true }
+    }
+    if (grade.isTransient && (ended.aborted || !attempt.isLast)) throw new Error(grade.problem)
+  }
+  await recordGrade(school, id, key, grade)
+}
+
+/** The same files get the same grade. One that depended on the machine or its speed is not reused. */
+async function knownGrade({ db }: School, key: string): Promise<Grade | undefined> {
+  const same = await db.selectFrom('submissions').select('grade').where('key', '=', key).limit(1).executeTakeFirst()
+  return same?.grade?.problem === '' ? same.grade : undefined
+}

@@ -1,0 +1,21 @@
+import type { Grade } from '../../grading/grader.ts'
+import type { School } from '../school.ts'
+import { standingsChanged } from './changes.ts'
+
+export const ungraded = (problem: string): Grade => ({ points: 0, pointsMax: 0, problem, isUngraded: true, checks: [] })
+
+/** [SC3] Gives a submission its result, unless it has one already. */
+export async function recordGrade(school: School, id: string, key: string, grade: Grade): Promise<void> {
+  const recorded = await school.db.transaction().execute(async (trx) => {
+    const change = await trx
+      .updateTable('submissions')
+      .set({ key, grade: JSON.stringify(grade) })
+      .where('id', '=', id)
+      .where('key', 'is', null)
+      .returning(['class_id as classId', 'user_id as user', 'lesson'])
+      .executeTakeFirst()
+    if (change) await standingsChanged(school, trx, change)
+    return change
+  })
+  if (recorded) school.log.info({ submission: id, lesson: recorded.lesson, points: grade.points }, 'graded')
+}

@@ -1,0 +1,35 @@
+import type { OfficialResult, Submission } from '../../contract/school.ts'
+import type { Grade } from '../../grading/grader.ts'
+
+/** [SC3] A submission as its learner sees it. Of a hidden check, that is only the outcome and the hint. */
+export const shownToLearner = ({
+  id,
+  lesson,
+  at,
+  grade,
+}: {
+  id: string
+  lesson: string
+  at: Date
+  grade: Grade | null
+}): Submission => ({
+  id,
+  lesson,
+  at: at.getTime(),
+  result: grade && resultShownToLearner(grade),
+})
+
+export const resultShownToLearner = (grade: Grade): OfficialResult => ({
+  points: grade.points,
+  pointsMax: grade.pointsMax,
+  problem: grade.problem || (grade.notStarted?.message ?? ''),
+  isUngraded: grade.isUngraded ?? false,
+  ...(grade.sitting && { passed: grade.sitting.passed }),
+  checks: grade.checks.map(({ title, seed, outcome, hidden, message, hint }) => ({
+    title: hidden ? 'A hidden check' : title,
+    seed,
+    outcome,
+    message: hidden ? '' : message,
+    hint,
+  })),
+})

@@ -1,0 +1,65 @@
+import * as z from 'zod/mini'
+import { filesSchema } from '../../contract/files.ts'
+import { servicesIn } from '../../contract/folder.ts'
+import { SITTING_FILE } from '../../contract/sitting.ts'
+import { overlay } from '../../course/lesson/overlay.ts'
+import { idIn, notFound, Refusal, route, type Call } from '../http/route.ts'
+import { LIMITS } from '../limits.ts'
+import { shownToLearner } from './result.ts'
+import { standingsOf } from './standings.ts'
+import { submit } from './submit.ts'
+
+const ownSubmissions = ({ school, inClass, caller }: Call<'member'>) =>
+  school.db
+    .selectFrom('submissions')
+    .select(['id', 'lesson', 'at', 'grade'])
+    .where('class_id', '=', inClass.id)
+    .where('user_id', '=', caller.id)
+
+/** A member's own submissions and grades. */
+export const SUBMISSION_ROUTES = [
+  route({
+    method: 'PUT',
+    path: '/api/classes/:class/submissions/:submission',
+    access: 'member',
+    limit: LIMITS.submission,
+    body: z.object({ lesson: z.string(), files: filesSchema }),
+    async handle(call) {
+      const { school, inClass, caller, params, body } = call
+      const id = idIn(params['submission'], 'submission')
+      const graded = school.course.lessons.get(body.lesson)
+      if (graded === undefined) throw new Refusal(422, 'The course has no such lesson. Reload the page.')
+      const { sitting } = graded.lesson
+      if (sitting?.badge) throw new Refusal(422, 'An exam is handed in from its sitting.')
+      if (Object.keys(body.files).length > LIMITS.filesInSubmission)
+        throw new Refusal(413, `A submission can have up to ${LIMITS.filesInSubmission} files. Delete some.`)
+      // In the order of their paths, the same files have the same key.
+      const work = {
+        id,
+        class_id: inClass.id,
+        user_id: caller.id,
+        lesson: body.lesson,
+        files: sitting ? { [SITTING_FILE]: body.files[SITTING_FILE] ?? '' } : overlay(servicesIn(body.files)),
+      }
+      await school.db.transaction().execute((db) => submit(school, db, work))
+      return shownToLearner(await ownSubmissions(call).where('id', '=', id).executeTakeFirstOrThrow())
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/submissions/:submission',
+    access: 'member',
+    async handle(call) {
+      const id = idIn(call.params['submission'], 'submission')
+      const found = await ownSubmissions(call).where('id', '=', id).executeTakeFirst()
+      if (found === undefined) throw notFound('submission')
+      return shownToLearner(found)
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/standings',
+    access: 'member',
+    handle: async ({ school, inClass, caller }) => (await standingsOf(school, inClass.id, caller.id))(caller.id),
+  }),
+]

@@ -1,0 +1,37 @@
+import type { Files } from '../../contract/files.ts'
+import type { Db } from '../database/tables.ts'
+import { Refusal } from '../http/route.ts'
+import { LIMITS } from '../limits.ts'
+import type { School } from '../school.ts'
+
+export interface Work {
+  /** Chosen by the sender, so that a request can be repeated after its response was lost. */
+  id: string
+  class_id: string
+  user_id: string
+  lesson: string
+  files: Files
+}
+
+/** [SC3] Stores a submission and its job. `db` is a transaction: once it commits, the submission will be graded. */
+export async function submit({ queue, now }: School, db: Db, { files, ...work }: Work): Promise<void> {
+  // One learner's requests take turns here, so that none of them can slip past the limit.
+  await db.selectFrom('users').select('id').where('id', '=', work.user_id).forUpdate().execute()
+  const known = await db
+    .selectFrom('submissions')
+    .select(['user_id', 'class_id'])
+    .where('id', '=', work.id)
+    .executeTakeFirst()
+  if (known?.user_id === work.user_id && known.class_id === work.class_id) return
+  if (known !== undefined) throw new Refusal(409, 'Another submission has this id. Hand in again.')
+  const own = db.selectFrom('submissions').select('id').where('user_id', '=', work.user_id)
+  const waiting = (await own.where('key', 'is', null).execute()).length
+  if (waiting >= LIMITS.waiting)
+    throw new Refusal(429, `${waiting} of your submissions are waiting for a grade. Hand in again once one has it.`, 10)
+  await db
+    .insertInto('submissions')
+    .values({ ...work, files: JSON.stringify(files), at: new Date(now()) })
+    .execute()
+  // Everybody's first submission goes before anybody's second.
+  await queue.send(db, 'grade', { submission: work.id }, { priority: -waiting, group: { id: work.user_id } })
+}

@@ -1,0 +1,33 @@
+import type { Person } from '../../contract/school-teach.ts'
+import type { GradedLesson } from '../../grading/grader.ts'
+import { idIn, notFound, type Call } from '../http/route.ts'
+
+type InClass = Pick<Call<'member'>, 'school' | 'inClass' | 'params'>
+
+const learners = ({ school, inClass }: InClass) =>
+  school.db
+    .selectFrom('members')
+    .innerJoin('users', 'users.id', 'user_id')
+    .select(['users.id', 'name'])
+    .where('class_id', '=', inClass.id)
+    .where('role', '=', 'learner')
+
+const { compare } = new Intl.Collator('en', { numeric: true })
+export const byName = (a: Person, b: Person): number => compare(a.name, b.name) || compare(a.id, b.id)
+
+export const learnersOf = async (call: InClass): Promise<Person[]> => (await learners(call).execute()).sort(byName)
+
+/** The learner whom a path names as `:user`. Those of other classes are not found. */
+export async function learnerIn(call: InClass): Promise<Person> {
+  const id = idIn(call.params['user'], 'learner')
+  const found = await learners(call).where('users.id', '=', id).executeTakeFirst()
+  if (found === undefined) throw notFound('learner')
+  return found
+}
+
+/** The lesson that a path names as `:part/:name`. */
+export function lessonIn({ school, params }: InClass): GradedLesson {
+  const found = school.course.lessons.get(`${params['part']}/${params['name']}`)
+  if (found === undefined) throw notFound('lesson')
+  return found
+}

@@ -1,0 +1,86 @@
+import type { Selectable } from 'kysely'
+import { editsOf } from '../../contract/files.ts'
+import { digestOf } from '../../contract/link-encoding.ts'
+import { LATEST_RUN, type Replay, type Work } from '../../contract/school-teach.ts'
+import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
+import { variantFor, type Grade } from '../../grading/grader.ts'
+import { mistakesIn } from '../../grading/results.ts'
+import type { Tables } from '../database/tables.ts'
+import { idIn, notFound, Refusal, route, type Call } from '../http/route.ts'
+import { learnerIn, lessonIn } from './lookup.ts'
+
+/** The columns of a run without its code, which is much larger. */
+export const OF_RUN = ['at', 'points', 'points_max', 'failed'] as const
+
+export const workOfRun = (run: Pick<Selectable<Tables['check_runs']>, (typeof OF_RUN)[number]>): Work => ({
+  id: LATEST_RUN,
+  at: run.at.getTime(),
+  points: run.points,
+  pointsMax: run.points_max,
+  failed: run.failed,
+})
+
+/** The submission must have been graded. */
+export function workOfSubmission(submission: { id: string; at: Date; grade: Grade | null }): Work {
+  const grade = submission.grade!
+  const why = grade.problem || (grade.notStarted?.message ?? '')
+  return {
+    id: submission.id,
+    at: submission.at.getTime(),
+    points: grade.points,
+    pointsMax: grade.pointsMax,
+    failed: mistakesIn({ grade }).map(({ id, title, hint, message = why }) => ({ id, title, hint, message })),
+  }
+}
+
+function queriesFor({ school: { db }, inClass }: Call<'instructor'>, user: string, lesson: string) {
+  const cell = { class_id: inClass.id, user_id: user, lesson }
+  return {
+    run: db
+      .selectFrom('check_runs')
+      .select(OF_RUN)
+      .where((is) => is.and(cell)),
+    submissions: db
+      .selectFrom('submissions')
+      .select(['id', 'at', 'grade'])
+      .where((is) => is.and(cell))
+      .where('key', 'is not', null),
+  }
+}
+
+/** A learner's graded submissions in a lesson and their latest run of Check, the latest first. */
+export async function worksOf(call: Call<'instructor'>, user: string, lesson: string): Promise<Work[]> {
+  const { run, submissions } = queriesFor(call, user, lesson)
+  const works = [...(await submissions.execute()).map(workOfSubmission), ...(await run.execute()).map(workOfRun)]
+  return works.sort((a, b) => b.at - a.at)
+}
+
+/** [SC24] Gives an instructor a learner's code, to run in the sandbox of their own browser. */
+export const REPLAY_ROUTE = route({
+  method: 'GET',
+  path: '/api/classes/:class/members/:user/lessons/:part/:name/:work',
+  access: 'instructor',
+  async handle(call): Promise<Replay> {
+    const [{ id: user, name: learner }, graded] = [await learnerIn(call), lessonIn(call)]
+    if (graded.lesson.sitting) throw new Refusal(422, 'A drill or an exam has no checks to run again.')
+    const { run, submissions } = queriesFor(call, user, graded.lesson.id)
+    if (call.params['work'] === LATEST_RUN) {
+      const found = await run.select('code').executeTakeFirst()
+      if (found === undefined) throw notFound('run of the checks')
+      if (found.code === null)
+        throw new Refusal(404, 'The files of this run were too large to report. Ask the learner to hand them in.')
+      return { ...workOfRun(found), learner, code: found.code }
+    }
+    const id = idIn(call.params['work'], 'submission')
+    const found = await submissions.select('files').where('id', '=', id).executeTakeFirst()
+    if (found === undefined) throw notFound('submission')
+    const variant = variantFor(graded, found.files)
+    const { start, checks } = variant.lesson
+    return {
+      ...workOfSubmission(found),
+      learner,
+      code: { start: digestOf(start), edits: editsOf(start, withCurrentStarter(variant, found.files)) },
+      gradedWith: { checks, seeds: variant.seeds },
+    }
+  },
+})

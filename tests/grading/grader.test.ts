@@ -1,0 +1,118 @@
+import path from 'node:path'
+import { afterAll, describe, expect, it, vi } from 'vitest'
+import { gradedLessons } from '../../src/grading/course.ts'
+import { Grader, type Grade, type GradedLesson } from '../../src/grading/grader.ts'
+import { NOTHING_WITHHELD, type Withheld } from '../../src/grading/grading-yaml.ts'
+import * as sandbox from '../../src/node/sandbox/index.ts'
+import { app, course, lesson, SOLUTION, START } from '../cli/course.ts'
+import { folder } from '../cli/faultline.ts'
+
+vi.setConfig({ testTimeout: 90_000 })
+
+const ID = '01-part/01-hello'
+const grader = new Grader()
+const folders: { remove(): void }[] = []
+afterAll(() => {
+  grader.dispose()
+  for (const one of folders) one.remove()
+})
+
+function courseAt(changes: Record<string, string> = {}, settings = ''): string {
+  const made = folder({ ...course(lesson(changes)), ...(settings === '' ? {} : { 'lessons/course.yaml': settings }) })
+  folders.push(made)
+  return made.dir
+}
+
+const load = async (dir: string, withheld: Withheld = NOTHING_WITHHELD): Promise<GradedLesson> =>
+  (await (await gradedLessons(dir, undefined)).with(withheld)).get(ID)!
+
+const limits = (seconds = 60) => ({ seconds, ended: new AbortController().signal })
+
+const grade = (graded: GradedLesson, main: string, { by = grader, seconds = 60 } = {}): Promise<Grade> =>
+  by.grade(graded, { ...graded.lesson.start, 'greeter/main.py': main }, '', limits(seconds))
+
+it('[G21] a grade names the service that did not start, with its traceback and line', async () => {
+  const compose = lesson()['start/compose.yaml']!.replace(/ +ports:.*\n/, '')
+  const graded = await load(courseAt({ 'start/compose.yaml': compose }))
+  const given = await grade(graded, SOLUTION.replace('hello():', 'hello()'))
+  expect(given).toMatchObject({ points: 0, problem: '' })
+  expect(given.isUngraded).toBeUndefined()
+  expect(given.notStarted).toEqual({
+    service: 'greeter',
+    file: 'greeter/main.py',
+    line: 6,
+    message: expect.stringMatching(/^greeter did not start: .*SyntaxError/),
+    traceback: expect.stringContaining('async def hello()'),
+  })
+})
+
+describe('[G22] no grade', () => {
+  const flags = ({ points, isUngraded, isTransient }: Grade) => ({ points, isUngraded, isTransient })
+
+  it('for files that cannot be read, and for checks that cannot be collected', async () => {
+    const graded = await load(courseAt({ 'checks/test_more.py': 'def test_more(lab)\n' }))
+    const unreadable = await grader.grade(graded, {}, 'the zip is damaged', limits())
+    expect(flags(unreadable)).toEqual({ points: 0, isUngraded: true })
+    const broken = await grade(graded, SOLUTION, { by: new Grader() })
+    expect(flags(broken)).toEqual({ points: 0, isUngraded: true })
+    expect(broken).toMatchObject({ pointsMax: 3, problem: expect.stringContaining('checks/test_more.py:1') })
+  })
+
+  it('if the machine fails, and that is not to be cached; but 0 points at the time limit', async () => {
+    const graded = await load(courseAt())
+    const withSandbox = (check: () => Promise<never>): Promise<Grade> => {
+      vi.spyOn(sandbox, 'createProcessRuntime').mockReturnValueOnce({ check, dispose() {} } as never)
+      return grade(graded, SOLUTION, { by: new Grader(), seconds: 0 })
+    }
+    const failed = await withSandbox(() => Promise.reject(new Error('spawn EAGAIN')))
+    expect(flags(failed)).toEqual({ points: 0, isUngraded: true, isTransient: true })
+    const stopped = await withSandbox(() => new Promise(() => {}))
+    expect({ ...flags(stopped), after: stopped.stoppedAfter }).toEqual({ points: 0, after: 0 })
+  })
+})
+
+it('[G22] the digest of a lesson changes with its outside world, and not with its place on disk', async () => {
+  const digestWith = async (world: string): Promise<string> => (await load(courseAt({ 'world.ts': world }))).digest
+  const world = 'export const handlers = []\n'
+  expect(await digestWith(world)).toBe(await digestWith(world))
+  expect(await digestWith(`${world}export const price = 2\n`)).not.toBe(await digestWith(world))
+})
+
+describe('[G23] guards', () => {
+  const listed = { 'lesson.md': lesson()['lesson.md']!.replace('points: 3\n', 'points: 3\nguards: [test_status]\n') }
+
+  it('count only in a course that asks for them', async () => {
+    const [plain, guarded] = [await load(courseAt(listed)), await load(courseAt(listed, 'guards: true\n'))]
+    expect(plain.digest).not.toBe(guarded.digest)
+    expect(await grade(plain, START)).toMatchObject({ points: 1, pointsMax: 3 })
+    const given = await grade(guarded, START)
+    expect(given).toMatchObject({ points: 0, pointsMax: 3 })
+    expect(given.checks.slice(0, 2).map(({ points, guard, cost }) => [points, guard, cost])).toEqual([
+      [3, undefined, undefined],
+      [0, true, 1],
+    ])
+  })
+
+  it('are found among withheld checks, on withheld seeds too', async () => {
+    const checks = () => ({
+      'checks/withheld/test_hello_withheld.py': `
+def test_answers(lab): assert lab.get("http://greeter:8001/hello").status == 200
+def test_status(lab): assert lab.seed != 9 or "hello" in lab.get("http://greeter:8001/hello").json()
+`,
+    })
+    const graded = await load(courseAt(listed, 'guards: true\n'), { ...NOTHING_WITHHELD, seeds: [9], checks })
+    const solved = await grade(graded, SOLUTION)
+    expect(solved).toMatchObject({ points: 5, pointsMax: 5 })
+    expect(new Set(solved.checks.filter(({ guard }) => guard).map(({ id }) => id))).toEqual(
+      new Set(['checks/test_hello.py::test_status', 'checks/withheld/test_hello_withheld.py::test_answers']),
+    )
+    expect((await grade(graded, START)).points).toBe(0)
+    expect((await grade(graded, app(', status_code=201', '{"hello": "world"}'))).points).toBe(3)
+  })
+})
+
+it('the course has its title, also when a single lesson is graded', async () => {
+  const dir = courseAt({}, 'title: Caching\n')
+  expect((await gradedLessons(dir, undefined)).title).toBe('Caching')
+  expect((await gradedLessons('.', path.join(dir, 'lessons', ID))).title).toBe('Caching')
+})

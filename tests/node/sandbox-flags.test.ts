@@ -1,0 +1,32 @@
+import { spawnSync } from 'node:child_process'
+import { expect, it } from 'vitest'
+import { BRIEF, FLAGS } from '../../src/node/sandbox/permissions.ts'
+
+it("the project's own Node knows the flags that save the sandbox compiling", () => {
+  expect(FLAGS).toContain('--no-wasm-inlining-call-indirect')
+  const { status, stderr } = spawnSync(process.execPath, [...FLAGS, ...BRIEF, '-e', 'process.exit(7)'], {
+    encoding: 'utf8',
+  })
+  expect([status, stderr]).toEqual([7, ''])
+})
+
+it.each(['24.16.0', '26.2.0'])(
+  'on Node %s, which cannot drop a permission, the sandbox starts read-only',
+  (version) => {
+    const pretend = `Object.defineProperty(process.versions, 'node', { value: '${version}' }); delete process.permission?.drop`
+    function output(flags: string[], file: string, code: string): string {
+      const address = new URL(`../../src/node/sandbox/${file}`, import.meta.url)
+      const program = `${pretend}; const loaded = await import(${JSON.stringify(address)}); ${code}`
+      const { stdout, stderr } = spawnSync(process.execPath, [...flags, '-e', program], { encoding: 'utf8' })
+      expect(stderr).toBe('')
+      return stdout
+    }
+    const flags = JSON.parse(output([], 'permissions.ts', 'console.log(JSON.stringify(loaded.FLAGS))')) as string[]
+    expect(flags.join(' ')).not.toContain('--allow-fs-write')
+    // Node 24.16 runs no check without this flag, but the Node that stands in for it here does not need it.
+    const jspi = '--experimental-wasm-jspi'
+    expect(flags.includes(jspi)).toBe(version.startsWith('24.'))
+    const others = flags.filter((flag) => flag !== jspi)
+    expect(output(others, 'enter-sandbox.ts', 'loaded.giveUpProgram(); console.log("started")')).toBe('started\n')
+  },
+)

@@ -1,0 +1,115 @@
+import { randomUUID } from 'node:crypto'
+import fs from 'node:fs'
+import path from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { sql } from 'kysely'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { backUpDaily } from '../../src/school/backup/daily.ts'
+import { restoreBackup } from '../../src/school/backup/restore.ts'
+import { tablesOf } from '../../src/school/backup/schema.ts'
+import { writeBackup } from '../../src/school/backup/write.ts'
+import { migrate } from '../../src/school/database/migrate.ts'
+import { openDatabase, type DatabasePlace } from '../../src/school/database/open.ts'
+import type { Db } from '../../src/school/database/tables.ts'
+import { DAY } from '../../src/school/limits.ts'
+import { openQueue } from '../../src/school/queue.ts'
+import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
+import { folder } from '../cli/faultline.ts'
+import { LESSON, useSchool } from './fixture.ts'
+
+vi.setConfig({ testTimeout: 120_000 })
+
+const test = useSchool()
+const temp = folder({})
+const at = (name: string): string => path.join(temp.dir, name)
+afterAll(() => temp.remove())
+
+beforeAll(async () => {
+  const inClass = await test.addClass('Line\u2028and "quote"')
+  // More than fit into one part of the backup.
+  for (let i = 0; i < 60; i++) await test.addPerson('learner', inClass)
+  const learner = await test.addPerson('learner', inClass)
+  const files = { 'orders/main.py': 'NUL \0, \\ and 🐍\n' }
+  await test.json(learner, 'PUT', `/api/classes/${inClass}/submissions/${randomUUID()}`, { lesson: LESSON, files })
+  const passkey = { id: 'a', user_id: learner.id, public_key: new Uint8Array([0, 255]), counter: 0.1 }
+  await test.school.db
+    .insertInto('passkeys')
+    .values({ ...passkey, created_at: new Date(test.time) })
+    .execute()
+  await writeBackup(test.school.db, at('first'))
+})
+
+async function contentsOf(db: Db): Promise<Record<string, string[]>> {
+  const all: Record<string, string[]> = {}
+  const read = async (query: ReturnType<typeof sql>) =>
+    (await query.execute(db)).rows
+      .map((row) =>
+        JSON.stringify(row, (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toJSON() : value)),
+      )
+      .sort()
+  for (const { name } of await tablesOf(db)) all[name] = await read(sql`select * from ${sql.id(name)}`)
+  return { ...all, jobs: await read(sql`select name, data, priority, group_id from pgboss.job`) }
+}
+
+async function inEmpty(place: DatabasePlace, use: (db: Db, restore: (name: string) => Promise<void>) => Promise<void>) {
+  const database = await openDatabase(place, test.school.log)
+  const queue = await openQueue(database, test.school.log)
+  try {
+    await use(database.db, (name) => restoreBackup(database.db, queue, at(name)))
+  } finally {
+    await queue.boss.stop({ graceful: false })
+    await database.close()
+  }
+}
+
+it('[SC59] restores every row and waiting job, and nothing from a file that is not whole', async () => {
+  fs.writeFileSync(at('short'), fs.readFileSync(at('first')).subarray(0, -4))
+  fs.writeFileSync(at('text'), 'Hello')
+  fs.writeFileSync(at('newer'), gzipSync('{"faultlineBackup": 1, "migration": "999-later"}\n'))
+  const original = await contentsOf(test.school.db)
+  expect([original['users']!.length, original['jobs']!.length]).toEqual([61, 1])
+  await inEmpty({}, async (db, restore) => {
+    await expect(restore('short')).rejects.toThrow('not a complete backup')
+    await expect(restore('text')).rejects.toThrow('not a complete backup')
+    await expect(restore('newer')).rejects.toThrow('a newer Faultline')
+    await restore('first')
+    await expect(restore('first')).rejects.toThrow('not empty')
+    expect(await contentsOf(db)).toEqual(original)
+  })
+})
+
+it('[SC59] restores the backup of an earlier version, which can then be upgraded', async () => {
+  await inEmpty({}, async (db) => {
+    await migrate(db, '001-accounts-and-grades')
+    await db
+      .insertInto('classes')
+      .values({ name: 'Earlier', created_at: new Date(test.time) })
+      .execute()
+    await writeBackup(db, at('earlier'))
+  })
+  await inEmpty({}, async (db, restore) => {
+    await restore('earlier')
+    await migrate(db)
+    expect(await db.selectFrom('classes').select('name').execute()).toEqual([{ name: 'Earlier' }])
+  })
+})
+
+it.skipIf(whyNoPostgres())('[SC59] moves a school to PostgreSQL and back (needs PostgreSQL)', async () => {
+  const postgres = await temporaryPostgres()
+  await inEmpty({ url: postgres.url }, async (db, restore) => {
+    await restore('first')
+    await writeBackup(db, at('second'))
+  }).finally(() => postgres.end())
+  await inEmpty({}, async (db, restore) => {
+    await restore('second')
+    expect(await contentsOf(db)).toEqual(await contentsOf(test.school.db))
+  })
+})
+
+it('[SC59] keeps one backup a day for a week, and other files', async () => {
+  fs.mkdirSync(at('daily'))
+  fs.writeFileSync(at('daily/mine.backup'), '')
+  for (let i = 0; i < 18; i++, test.time += DAY / 2) await backUpDaily(test.school, at('daily'))
+  const days = [3, 4, 5, 6, 7, 8, 9].map((day) => `school-2027-01-0${day}.backup`)
+  expect(fs.readdirSync(at('daily')).sort()).toEqual(['mine.backup', ...days])
+})

@@ -1,0 +1,107 @@
+import { beforeAll, expect, it } from 'vitest'
+import type { Replayed } from '../../src/grading/sitting.ts'
+import { enrol } from '../../src/school/classes/invitations.ts'
+import type { IssuedBadge, Offer } from '../../src/contract/school-teach.ts'
+import { decryptBadge, parseNumber, publishedPath } from '../../src/course/certify/certificate-number.ts'
+import { checkBadge, readToken, type TrustedIssuer } from '../../src/course/certify/check-badge.ts'
+import { tokenIn } from '../../src/course/certify/extract-token.ts'
+import { revokedIn } from '../../src/course/certify/status-list.ts'
+import { LESSON, ORIGIN, useSchool, type Person } from './fixture.ts'
+import { addGraded, smallClass } from './grades.ts'
+
+const EXAM = '08-capstone/04-exam'
+const test = useSchool([LESSON, EXAM])
+
+const open = (address: string) => test.send(null, 'GET', address.replace(ORIGIN, ''))
+const offers = (who: Person, path: string) => test.json<Offer[]>(who, 'GET', `${path}/offers`)
+const ask = async (who: Person, path: string, offer = exam) =>
+  (await test.send(who, 'POST', `${path}/badges`, { offer })).status
+const held = (who: Person) => test.json<IssuedBadge[]>(who, 'GET', '/api/account/badges')
+const tokenOf = async ({ links }: IssuedBadge) => tokenIn(await (await open(links!.badge)).bytes())!
+const verify = async (token: string) =>
+  checkBadge(token, [await test.json<TrustedIssuer>(null, 'GET', '/certificates/issuer.json')], new Date(test.time))
+const published = async ({ links }: IssuedBadge) =>
+  open(`/certificates/${await publishedPath(parseNumber(links!.verify)!)}`)
+
+const sat = (passed: boolean) => {
+  const skills = [{ name: 'Events', points: 40, pointsMax: 44 }]
+  return { lesson: EXAM, points: 40, sitting: { passed, needed: 30, minutes: 120, pause: 10, skills } as Replayed }
+}
+
+let [part, exam] = ['', '']
+beforeAll(async () => {
+  const { learner, path } = await smallClass(test)
+  ;[part, exam] = (await offers(learner, path)).map(({ id }) => id) as [string, string]
+})
+
+/** A learner who has passed the exam and the other lesson, and has the exam's badge. */
+async function withBadge(name?: string) {
+  const made = await smallClass(test, name)
+  await addGraded(test, made.id, made.learner)
+  await addGraded(test, made.id, made.learner, sat(true))
+  expect(await ask(made.learner, made.path)).toBe(204)
+  const badge = (await held(made.learner))[0]!
+  return { ...made, badge, token: await tokenOf(badge) }
+}
+
+it('[SC27] signs only what the official grades have earned, only on request, and only once', async () => {
+  const { id, learner, path } = await smallClass(test)
+  await addGraded(test, id, learner, { points: 9, pointsMax: 10 })
+  await addGraded(test, id, learner, sat(false))
+  expect((await offers(learner, path))[0]!.missing.map(({ reason }) => reason)).toEqual([
+    '9 of 10 points, 10 needed',
+    '40 of 44 points, but the sitting was not passed',
+  ])
+  expect([await ask(learner, path), await ask(learner, path, 'none')]).toEqual([409, 404])
+  await addGraded(test, id, learner, sat(true))
+  expect(await held(learner)).toEqual([])
+  expect(await Promise.all([exam, exam, part].map((one) => ask(learner, path, one)))).toEqual([204, 204, 409])
+  expect(await held(learner)).toHaveLength(1)
+})
+
+it('[SC28] anybody with its number can verify and print a badge', async () => {
+  const { badge, token } = await withBadge('Learner <One>')
+  expect(await verify(token)).toMatchObject({
+    problems: [],
+    badge: { learner: 'Learner <One>', issuer: 'school.example', isExam: true, skills: ['Events'] },
+  })
+  expect(await decryptBadge(await (await published(badge)).bytes(), parseNumber(badge.links!.verify)!)).toBe(token)
+  expect(await (await open(badge.links!.certificate)).text()).toContain('Learner &lt;One&gt;')
+  expect(await (await open(readToken(token)!.kid)).json()).toEqual(
+    expect.not.objectContaining({ d: expect.anything() }),
+  )
+  expect(await (await open('/certificates/verify.html')).text()).not.toMatch(/Learner (<|&lt;)One/)
+})
+
+it('[SC29] a withdrawn badge is neither public nor valid, and nor is that of a deleted account', async () => {
+  const [own, other] = [await withBadge(), await withBadge()]
+  const withdraw = async (who: Person) => (await test.send(who, 'DELETE', `/api/account/badges/${own.badge.id}`)).status
+  expect([await withdraw(other.learner), await withdraw(own.learner)]).toEqual([404, 204])
+  await test.school.db.deleteFrom('users').where('id', '=', other.learner.id).execute()
+  for (const { badge, token } of [own, other]) {
+    expect([(await published(badge)).status, (await open(badge.links!.certificate)).status]).toEqual([404, 404])
+    expect((await verify(token)).problems).toEqual([expect.stringContaining('withdrawn')])
+  }
+  expect(await ask(own.learner, own.path)).toBe(204)
+})
+
+it('[SC29] a revoked badge blocks new ones, in any class, until its instructor allows one', async () => {
+  const { instructor, learner, path, badge, token } = await withBadge()
+  const other = await smallClass(test)
+  const revoke = async (who: Person, at: string) =>
+    (await test.send(who, 'POST', `${at}/badges/${badge.id}/revocation`, { reason: 'Copied work.' })).status
+  expect([await revoke(other.instructor, other.path), await revoke(instructor, path)]).toEqual([404, 204])
+  expect((await open(badge.links!.certificate)).status).toBe(410)
+  expect(revokedIn(await (await open('/certificates/revoked.jwt')).text())).toContain(readToken(token)!.index)
+
+  await test.json(learner, 'DELETE', `/api/account/badges/${badge.id}`)
+  await enrol(test.school.db, other.id, learner.id, 'learner', test.time)
+  await addGraded(test, other.id, learner, sat(true))
+  expect([await ask(learner, path), await ask(learner, path, part), await ask(learner, other.path)]).toEqual([
+    409, 409, 409,
+  ])
+  await test.json(instructor, 'POST', `${path}/badges/${badge.id}/replacement`)
+  expect(await ask(learner, path)).toBe(204)
+  expect((await verify(await tokenOf((await held(learner))[0]!))).problems).toEqual([])
+  expect((await verify(token)).problems).toEqual(['Its issuer has revoked it: Copied work.'])
+})

@@ -1,0 +1,100 @@
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { pino } from 'pino'
+import { afterAll, beforeAll } from 'vitest'
+import { signIn } from '../../src/school/accounts/sessions.ts'
+import { enrol } from '../../src/school/classes/invitations.ts'
+import { createApp, type App } from '../../src/school/http/app.ts'
+import { ROUTES } from '../../src/school/routes.ts'
+import { openSchool, readSchoolCourse, type School } from '../../src/school/school.ts'
+import type { Role } from '../../src/contract/school.ts'
+
+export const ORIGIN = 'https://school.example'
+export const LESSON = '01-rest-apis/01-first-endpoint'
+
+export interface Person {
+  id: string
+  token: string
+}
+
+/** A school in memory whose clock stands still. Its requests pass through the whole app, but no socket. */
+export class TestSchool {
+  time = Date.UTC(2027, 0, 1)
+  school!: School
+  app!: App
+
+  async open(course: string, withheld?: string): Promise<void> {
+    const given = {
+      course: await readSchoolCourse(course, withheld),
+      log: pino({ level: 'error' }),
+      now: () => this.time,
+    }
+    this.school = await openSchool({}, given)
+    this.app = createApp(this.school, ORIGIN, ROUTES)
+  }
+
+  async send(who: Person | null, method: string, address: string, body?: unknown): Promise<Response> {
+    const headers: Record<string, string> = who === null ? {} : { authorization: `Bearer ${who.token}` }
+    const request = new Request(ORIGIN + address, {
+      method,
+      headers,
+      body: body === undefined ? null : JSON.stringify(body),
+    })
+    return this.app.fetch(request, { address: '192.0.2.1' })
+  }
+
+  /** Throws if the request is refused. */
+  async json<T>(...request: Parameters<TestSchool['send']>): Promise<T> {
+    const response = await this.send(...request)
+    if (!response.ok) throw new Error(`${response.status} ${await response.text()}`)
+    return (response.status === 204 ? undefined : await response.json()) as T
+  }
+
+  async addClass(name = 'A class'): Promise<string> {
+    const added = this.school.db.insertInto('classes').values({ name, created_at: new Date(this.time) })
+    return (await added.returning('id').executeTakeFirstOrThrow()).id
+  }
+
+  /** Adds somebody who is signed in, without a passkey. */
+  async addPerson(role: Role | 'owner', inClass?: string, name: string = role): Promise<Person> {
+    const { db } = this.school
+    const user = db.insertInto('users').values({ name, is_owner: role === 'owner', created_at: new Date(this.time) })
+    const { id } = await user.returning('id').executeTakeFirstOrThrow()
+    if (role !== 'owner' && inClass !== undefined) await enrol(db, inClass, id, role, this.time)
+    return { id, token: (await signIn(db, id, this.time)).token }
+  }
+}
+
+/** Opens one school for a file's tests, with these built-in lessons. `withheld`: the files of that folder. `own`: files of the course. */
+export function useSchool(
+  lessons = [LESSON],
+  withheld: Record<string, string> = {},
+  own: Record<string, string> = {},
+): TestSchool {
+  const test = new TestSchool()
+  let root = ''
+  beforeAll(async () => {
+    root = fs.mkdtempSync(path.join(os.tmpdir(), 'school-'))
+    const files = {
+      'lessons/course.yaml': JSON.stringify({
+        title: 'A course',
+        parts: [{ title: 'First', lessons: lessons.map((id) => `faultline/${id}`) }],
+      }),
+      ...Object.fromEntries(
+        Object.entries({ 'grading.yaml': '', ...withheld }).map(([name, text]) => [`withheld/${name}`, text]),
+      ),
+      ...own,
+    }
+    for (const [name, text] of Object.entries(files)) {
+      fs.mkdirSync(path.dirname(path.join(root, name)), { recursive: true })
+      fs.writeFileSync(path.join(root, name), text)
+    }
+    await test.open(root, path.join(root, 'withheld'))
+  })
+  afterAll(async () => {
+    await test.school.close()
+    fs.rmSync(root, { recursive: true })
+  })
+  return test
+}

@@ -1,0 +1,104 @@
+import { randomUUID } from 'node:crypto'
+import fs from 'node:fs'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import type { Submission } from '../../src/contract/school.ts'
+import { buildPageForAnyCourse } from '../../tools/build.ts'
+import { BUNDLE } from '../../tools/grading/run.ts'
+import { addClass, type MadeUpClass } from '../../tools/school/learners.ts'
+import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
+import { SchoolProcess } from '../../tools/school/process.ts'
+import { folder } from '../cli/faultline.ts'
+import { LESSON } from './fixture.ts'
+
+vi.setConfig({ testTimeout: 300_000 })
+
+const temp = folder({
+  'lessons/course.yaml': `title: A course\nparts:\n  - {title: First, lessons: [faultline/${LESSON}]}\n`,
+  'other/grading.yaml': 'seeds: [77]\n',
+})
+const at = (name: string): string => path.join(temp.dir, name)
+// This also bundles the command.
+beforeAll(buildPageForAnyCourse, 600_000)
+afterAll(() => temp.remove())
+
+function faultline(line: string, DATABASE_URL = ''): SchoolProcess {
+  const started = new SchoolProcess(BUNDLE, line.split(' '), temp.dir, { DATABASE_URL })
+  onTestFinished(async () => void (await started.stop('SIGKILL')))
+  return started
+}
+
+/** Hands in, and returns a function that asks a server for the result. */
+async function handIn(origin: string, { id, tokens }: MadeUpClass) {
+  const address = `/api/classes/${id}/submissions/${randomUUID()}`
+  const headers = { authorization: `Bearer ${tokens[0]}` }
+  const body = JSON.stringify({ lesson: LESSON, files: { 'orders/main.py': `# ${address}` } })
+  expect((await fetch(origin + address, { method: 'PUT', headers, body })).status).toBe(200)
+  return async (from: string) => ((await (await fetch(from + address, { headers })).json()) as Submission).result
+}
+
+const GRADED = { isUngraded: false }
+const SLOWLY = { timeout: 120_000, interval: 500 }
+
+it('[SC50] [SC51] [SC57] [SC59] a school has its folder to itself, and survives a kill and a restore', async () => {
+  const made = await addClass({ folder: at('data/database') }, 1)
+  const serve = 'serve . --data data --port 0 --jobs 1'
+  const first = faultline(serve)
+  const origin = await first.origin()
+  expect(await (await fetch(origin)).text()).toContain('faultline-school')
+  expect(first.output).not.toContain('Warning')
+  for (const refused of [faultline(serve), faultline('backup early --data data')])
+    expect([await refused.ended, refused.output]).toEqual([2, expect.stringContaining('another Faultline is using')])
+  const built = fs.statSync(at('data/site/index.html')).mtimeMs
+  const resultAt = await handIn(origin, made)
+
+  void first.stop('SIGKILL')
+  const second = faultline(serve)
+  const again = await second.origin()
+  expect(fs.statSync(at('data/site/index.html')).mtimeMs).toBe(built)
+  await expect.poll(() => resultAt(again), SLOWLY).toMatchObject(GRADED)
+  expect(await second.stop()).toBe(0)
+
+  for (const line of ['backup saved --data data', 'restore saved --data restored']) {
+    const command = faultline(line)
+    expect(await command.ended, command.output).toBe(0)
+  }
+  const restored = faultline('serve . --data restored --port 0 --jobs 1 --backups daily')
+  expect(await resultAt(await restored.origin())).toMatchObject(GRADED)
+  expect(fs.readdirSync(at('daily'))).toHaveLength(1)
+})
+
+it('[SC50] says how to name the course if a folder has none', async () => {
+  const refused = faultline('serve other --data unused --port 0')
+  expect([await refused.ended, refused.output]).toEqual([2, expect.stringContaining('in it: faultline serve COURSE.')])
+})
+
+it.skipIf(whyNoPostgres())('[SC52] [SC53] only the server’s course is graded (needs PostgreSQL)', async () => {
+  const postgres = await temporaryPostgres()
+  onTestFinished(() => postgres.end())
+  const { url } = postgres
+  const mistyped = faultline('worker .', url.replace('sesame', 'sesame2'))
+  expect([await mistyped.ended, mistyped.output]).toEqual([2, expect.stringContaining('password authentication')])
+  expect(mistyped.output).not.toContain('sesame')
+
+  const made = await addClass({ url }, 1)
+  const server = faultline('serve . --data one --port 0 --jobs 0', url)
+  const origin = await server.origin()
+  const resultAt = await handIn(origin, made)
+  const otherWorker = faultline('worker . --withheld other --jobs 1', url)
+  const otherServer = faultline('serve . --withheld other --data two --port 0 --jobs 0', url)
+  await otherWorker.says(/grades nothing until they match/)
+  await otherServer.says(/uses this database/)
+  expect(await resultAt(origin)).toBeNull()
+
+  await server.stop()
+  const next = await otherServer.origin()
+  await expect.poll(() => resultAt(next), SLOWLY).toMatchObject(GRADED)
+
+  await postgres.crash()
+  await expect.poll(async () => (await fetch(`${next}/healthz`)).status, SLOWLY).toBe(200)
+  const laterAt = await handIn(next, made)
+  await expect.poll(() => laterAt(next), SLOWLY).toMatchObject(GRADED)
+  expect([await otherWorker.stop(), await otherServer.stop()]).toEqual([0, 0])
+  expect(otherWorker.output + otherServer.output).not.toContain('sesame')
+})
