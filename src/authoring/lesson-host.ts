@@ -9,6 +9,8 @@ export interface LessonFiles {
   /** Returns the path of one of the lesson's files, as messages show it and as the other methods take it. */
   pathOf(file: string): string
   read(path: string): Promise<string>
+  /** Returns all the lesson's files, by their paths in its folder. */
+  readAll(): Promise<Files>
   write(path: string, text: string): Promise<void>
   /** Also removes the folders that it leaves empty. */
   remove(path: string): Promise<void>

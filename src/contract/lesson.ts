@@ -125,6 +125,7 @@ export type LessonCard = Pick<
 
 export interface Mutant {
   name: string
+  /** The files in which it differs from the solution. */
   overlay: Files
   /** Names of the checks that must fail. All others must pass. */
   fails: string[]
@@ -145,7 +146,7 @@ export interface LoadedLesson {
   wrongRepairs?: WrongRepair[]
   lab: Lab | null
   problems: SourceProblem[]
-  /** Those of the problems that also prevent grading. A mistake in the text does not. */
+  /** Those of the problems that also prevent grading. A mistake in the text or in a mutant does not. */
   fatal: SourceProblem[]
   /** For a built-in lesson in another course: that course's lessons/. */
   chosenBy?: string

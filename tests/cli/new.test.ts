@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, expect, it } from 'vitest'
 import { faultline, folder } from './faultline.ts'
@@ -35,9 +35,13 @@ it('[G7] a new course can be checked at once, and so can all that is added to it
     path.join(mutant, 'orders/main.py'),
     readFileSync(path.join(mutant, 'orders/main.py'), 'utf8').replace('return {"hello": "world"}', 'raise ValueError'),
   )
-  const checked = await faultline(course, 'check', '--fix', '--jobs', '1')
+  const checked = await faultline(course, 'check', '--fix', '--to-diffs', '--jobs', '1')
   expect(checked, checked.stdout).toMatchObject({ code: 0, stderr: '' })
   expect(checked.stdout).toContain('2 lessons, 7 variants')
+  expect(readdirSync(mutant).sort()).toEqual(['mutant.diff', 'mutant.yaml'])
+  expect(readFileSync(path.join(mutant, 'mutant.diff'), 'utf8')).toContain(
+    '-    return {"hello": "world"}\n+    raise ValueError\n',
+  )
   expect(readFileSync(path.join(mutant, 'mutant.yaml'), 'utf8')).toBe(
     'fails: [test_says_hello]\nhint: \'The body must be {"hello": "world"}.\'\n',
   )

@@ -60,6 +60,14 @@ class Response:
         return 200 <= self.status < 300
 
     @property
+    def summary(self) -> str:
+        """The status and the start of the body, or why there was no response. It is meant for a check's message."""
+        if self.status == 0:
+            return f'no response ({self.error})'
+        more = '...' if len(self.text) > 200 else ''
+        return f'{self.status} {self.text[:200]}{more}'.rstrip()
+
+    @property
     def status_code(self):
         return self.status
 

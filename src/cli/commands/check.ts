@@ -25,6 +25,7 @@ import { isSitting } from '../../course/sitting/plan.ts'
 import { archiveEditions } from '../../grading/editions/course.ts'
 import { archiveNote } from '../../grading/editions/archive-note.ts'
 import { warnOnce } from '../../node/warnings.ts'
+import { rewriteMutantsAsDiffs } from '../../authoring/mutant-diffs.ts'
 
 export interface CheckCommand extends CheckOptions {
   json?: boolean
@@ -32,6 +33,7 @@ export interface CheckCommand extends CheckOptions {
   /** In megabytes. */
   sandboxMemory?: number
   learner?: boolean
+  toDiffs?: boolean
   /** false: run everything, whatever the cache has. */
   cache?: boolean
 }
@@ -109,6 +111,7 @@ async function checkOne(
   const sayBroken = (problem: string): void => line(`  ${mark(false)} ${indent(problem, '    ').trimStart()}`)
   line(`${strong(chosenBy === undefined ? path.normalize(dir) : PREFIX + id)}  ${dim(title)}`)
   if (asked.fix && isReadOnly) line(dim('  This lesson is built in, so --fix does not change it.'))
+  if (asked.toDiffs && isReadOnly) line(dim('  This lesson is built in, so --to-diffs does not change it.'))
   try {
     const host = lessonHostOnDisk(place, await loadWorld(dir), pool)
     if (isSitting(loaded.lesson) && loaded.problems.length === 0) {
@@ -117,6 +120,10 @@ async function checkOne(
         ? await archiveEditions(course, [loaded.lesson])
         : await archiveNote(course, loaded.lesson)
       if (note !== '') warnOnce(note)
+    }
+    if (asked.toDiffs && !isReadOnly && loaded.problems.length === 0) {
+      const rewritten = await rewriteMutantsAsDiffs(host, loaded, options.mutant)
+      line(dim(`  Rewrote ${plural(rewritten.length, 'mutant')} as ${rewritten.length === 1 ? 'a diff' : 'diffs'}.`))
     }
     const sayVariant = variantPrinter(options)
     const tell = (variant: VariantReport): void => inTurn(() => sayVariant(variant))

@@ -117,7 +117,7 @@ export async function newMutant(given: string, name: string): Promise<number> {
   await writeAll(mutant, { ...solution, 'mutant.yaml': mutantText(namesOfChecks(checks).slice(0, 1), TO_FILL_IN) })
   said(
     mutant,
-    `make one mistake in its files, delete those that stay as they are, then: npx faultline check ${lesson} --mutant ${path.basename(mutant)} --fix`,
+    `make one mistake in its files, then: npx faultline check ${lesson} --mutant ${path.basename(mutant)} --fix --to-diffs`,
   )
   return OK
 }

@@ -26,6 +26,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
       '--fix',
       'write into each mutant.yaml which checks the mutant fails, and archive the edition of a drill or an exam',
     )
+    .option('--to-diffs', "first rewrite the mutants' whole files as diffs against the solution")
     .option('-k, --only <expr>', 'run only the checks that match, as with pytest -k')
     .option('--no-cache', 'run everything, including what has not changed since it last passed')
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)

@@ -2,21 +2,37 @@ import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Mutant } from '../../contract/lesson.ts'
 import { listed, nearest } from '../../lab/problems.ts'
-import { filesUnder, foldersUnder } from './overlay.ts'
+import { filesUnder, foldersUnder, overlay } from './overlay.ts'
 import { mutantSchema } from './schema.ts'
 import { readYaml } from './yaml.ts'
+import type { Hunk } from '../../contract/sitting.ts'
+import { patched, PatchError } from '../sitting/patch.ts'
+import { readDiff } from './diff.ts'
 
-/**
- * Reads mutants/NAME/: mutant.yaml and an overlay over the solution. `checkNames` are the names of the test functions.
- */
-export function readMutants(files: Files, checkNames: string[], problems: SourceProblem[]): Mutant[] {
-  const names = foldersUnder(files, 'mutants')
-  return names.flatMap((name) => readMutant(name, filesUnder(files, `mutants/${name}`), checkNames, problems) ?? [])
+export const MUTANT_DIFF = 'mutant.diff'
+
+interface Context {
+  /** The project as the solution leaves it. */
+  solved: Files
+  /** The names of the test functions. */
+  checkNames: string[]
 }
 
-function readMutant(name: string, files: Files, checkNames: string[], problems: SourceProblem[]): Mutant | null {
+/** [G32] Reads mutants/NAME/: mutant.yaml, and a diff against the solution, whole files, or both. */
+export function readMutants(files: Files, context: Context, problems: SourceProblem[]): Mutant[] {
+  const names = foldersUnder(files, 'mutants')
+  return names.flatMap((name) => readMutant(name, filesUnder(files, `mutants/${name}`), context, problems) ?? [])
+}
+
+function readMutant(
+  name: string,
+  files: Files,
+  { solved, checkNames }: Context,
+  problems: SourceProblem[],
+): Mutant | null {
   const file = `mutants/${name}/mutant.yaml`
-  const { 'mutant.yaml': _yaml, ...overlay } = files
+  const { 'mutant.yaml': _yaml, [MUTANT_DIFF]: _diff, ...whole } = files
+  const diff = textOf(files, MUTANT_DIFF)
   const source = textOf(files, 'mutant.yaml')
   if (source === undefined) {
     problems.push({
@@ -28,13 +44,13 @@ function readMutant(name: string, files: Files, checkNames: string[], problems: 
     })
     return null
   }
-  if (Object.keys(overlay).length === 0) {
+  if (diff === undefined && Object.keys(whole).length === 0) {
     problems.push({
       file,
       line: 1,
       key: '',
       message: `the mutant ${name} changes no file`,
-      help: 'Put the wrong version of a file of the solution beside mutant.yaml, at its own path.',
+      help: `Put a ${MUTANT_DIFF} beside mutant.yaml, or the wrong version of a file of the solution, at its own path.`,
     })
   }
   const { data, lineOf } = readYaml(source, mutantSchema, file, problems)
@@ -50,7 +66,38 @@ function readMutant(name: string, files: Files, checkNames: string[], problems: 
       help: `${near ? `Did you mean ${near}? ` : ''}The checks: ${listed(checkNames)}.`,
     })
   }
-  return data && { name, overlay, fails: data.fails, hint: data.hint }
+  const changed = diff === undefined ? {} : applyDiff(diff, `mutants/${name}/${MUTANT_DIFF}`, solved, whole, problems)
+  return data && { name, overlay: overlay(whole, changed), fails: data.fails, hint: data.hint }
+}
+
+/** Returns the files that a mutant's diff changes. `whole`: the files that the mutant replaces altogether. */
+function applyDiff(diff: string, file: string, solved: Files, whole: Files, problems: SourceProblem[]): Files {
+  const hunks = readDiff(diff, file, problems)
+  const refuse = (hunk: Hunk, message: string, help: string): Files => {
+    const lines = diff.split('\n').flatMap((line, i) => (line.startsWith('@@') ? [i + 1] : []))
+    problems.push({ file, line: lines.at(hunks.indexOf(hunk) - hunks.length)!, key: '', message, help })
+    return {}
+  }
+  const deleting = hunks.find(({ after }) => after === null)
+  if (deleting) return refuse(deleting, `a mutant cannot delete ${deleting.path}`, 'Remove its lines instead.')
+  const twice = hunks.find(({ path }) => Object.hasOwn(whole, path))
+  if (twice)
+    return refuse(
+      twice,
+      `the mutant also has ${twice.path} as a whole file`,
+      'Delete that file, or its part of the diff.',
+    )
+  try {
+    const files = patched(solved, hunks)
+    return Object.fromEntries(hunks.map(({ path }) => [path, files[path]!]))
+  } catch (error) {
+    if (!(error instanceof PatchError)) throw error
+    return refuse(
+      error.hunk,
+      `this change does not fit the solution: ${error.message}`,
+      'The lines that begin with a space or - must occur in the solution exactly once. Update them, or add more of them.',
+    )
+  }
 }
 
 /** The names of the test functions in checks/, in order. */

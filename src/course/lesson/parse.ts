@@ -17,6 +17,7 @@ import { overlay } from './overlay.ts'
 import { readSitting } from './sitting.ts'
 import { slug } from './slug.ts'
 import type { Frontmatter } from './schema.ts'
+import { starterOf } from '../../contract/milestones.ts'
 
 export interface ParseOptions extends LessonTargets {
   /** NN-part/NN-lesson */
@@ -91,7 +92,10 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     problems: inText,
   })
   following.push(...inText)
-  const mutants = readMutants(files, conditions.checks, problems)
+  const inMutants: SourceProblem[] = []
+  const solved = overlay(starterOf({ start, milestone }), solution)
+  const mutants = readMutants(files, { solved, checkNames: conditions.checks }, inMutants)
+  problems.push(...inMutants)
   following.push(...labProblems.map((p) => ({ ...p, file: sourceOf(p.file, files, data.template) })))
   const { sitting, wrongRepairs } = front.data && lab ? readSitting(files, { id, start, lab, front }, problems) : {}
   const earlier = readEarlierEditions(files, problems)
@@ -130,7 +134,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     mutants,
     lab,
     problems,
-    fatal: problems.filter((problem) => !inText.includes(problem)),
+    fatal: problems.filter((problem) => !inText.includes(problem) && !inMutants.includes(problem)),
     ...(wrongRepairs ? { wrongRepairs } : {}),
     ...(Object.keys(images).length === 0 ? {} : { images }),
     ...(earlier.length === 0 ? {} : { earlier }),

@@ -2,7 +2,7 @@ import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { LessonFiles, LessonHost } from '../../authoring/lesson-host.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
-import { loadLesson } from '../../course/lesson/load.ts'
+import { loadLesson, readFiles } from '../../course/lesson/load.ts'
 import type { LessonPlace } from '../find-lessons.ts'
 import { withPackagesSaid } from '../packages/provide.ts'
 import type { SandboxPool } from '../sandbox/pool.ts'
@@ -10,6 +10,7 @@ import type { SandboxPool } from '../sandbox/pool.ts'
 export const lessonFilesOnDisk = ({ folder, chosenBy }: LessonPlace): LessonFiles => ({
   pathOf: (file) => path.join(folder, file),
   read: (file) => fs.readFile(file, 'utf8'),
+  readAll: () => readFiles(folder, []),
   write: (file, text) => fs.writeFile(file, text),
   async remove(file) {
     await fs.rm(file)

@@ -41,6 +41,7 @@ def test_names_of_other_clients(lab):
     with pytest.raises(AssertionError, match="got no response .connection refused., expected a success"):
         lab.get("http://orders:9999/x").raise_for_status()
     assert not hasattr(r, "cookies")
+    assert (r.summary, lab.get("http://orders:9999/x").summary) == ('200 {"a":1}', "no response (connection refused)")
 
 def test_methods(lab):
     for send, method in ((lab.post, "POST"), (lab.put, "PUT"), (lab.patch, "PATCH")):

@@ -62,7 +62,7 @@ def test_stock(lab):
     for path in ("/stock/cup", "/warehouse?item=cup&quantity=51"):
         for response in lab.burst(SHOP + path, times=5):
             assert response.status == 200 and response.elapsed <= 3, (
-                f"five customers sent GET {path} at once, and one got {described(response)} after "
+                f"five customers sent GET {path} at once, and one got {response.summary} after "
                 f"{response.elapsed:.1f} s, expected 200 within 3 s"
             )
 
@@ -116,13 +116,13 @@ def expect_json(lab, method, path, status, hint):
     response = lab.request(method, SHOP + path)
     if response.status == 500:
         lab.hint(f"{hint} A 500 means an exception, which Logs shows. A status must be a number, and a body a string.")
-    assert response.status == status, f"{method} {path} got {described(response)}, expected {status}"
+    assert response.status == status, f"{method} {path} got {response.summary}, expected {status}"
     lab.hint(AS_JSON)
     try:
         body = json.loads(response.text)
     except ValueError:
         body = None
-    assert isinstance(body, dict), f"{method} {path} got {described(response)}, expected a JSON object as the body"
+    assert isinstance(body, dict), f"{method} {path} got {response.summary}, expected a JSON object as the body"
     lab.hint('Tell the client what the body is, with the header `"Content-Type": "application/json"`.')
     kind = response.headers.get("content-type")
     assert (kind or "").startswith("application/json"), (
@@ -134,13 +134,13 @@ def expect_json(lab, method, path, status, hint):
 def expect_error(lab, method, path, status, hint):
     response = expect_json(lab, method, path, status, hint)
     lab.hint('Explain the error in the body, as in `{"detail": "no such tea"}`.')
-    assert response.json().get("detail"), f"{method} {path} got {described(response)}, expected a `detail` in the body"
+    assert response.json().get("detail"), f"{method} {path} got {response.summary}, expected a `detail` in the body"
     return response
 
 
 def fetch(lab, path):
     response = lab.get(SHOP + path)
-    assert response.status == 200, f"GET {path} got {described(response)}, expected 200"
+    assert response.status == 200, f"GET {path} got {response.summary}, expected 200"
     return response
 
 
@@ -162,13 +162,9 @@ def place(lab, customer, item, quantity, expected):
     order = {"customer": customer, "item": item, "quantity": quantity}
     response = lab.post(f"{SHOP}/orders", json=order)
     assert response.status == 201 and response.json() == {"id": expected}, (
-        f"POST /orders with {json.dumps(order)} got {described(response)}, expected 201 and the ID {expected}"
+        f"POST /orders with {json.dumps(order)} got {response.summary}, expected 201 and the ID {expected}"
     )
 
 
 def header(name, value):
     return f"no {name} header" if value is None else f"{name}: {value}"
-
-
-def described(response):
-    return f"{response.status} {response.text[:120]}".strip() if response.status else f"no response ({response.error})"

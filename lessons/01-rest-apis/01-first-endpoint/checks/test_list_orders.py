@@ -54,7 +54,7 @@ def test_shows_a_new_order(lab):
     expected = list(AT_START)
     for new, times in ((KETTLES, 9), ({"item": "Tea cosy", "quantity": 250}, 1), ({"item": "cup", "quantity": 1}, 90)):
         for placed in lab.burst(ORDERS, times=times, method="POST", json=new):
-            assert placed.status == 201, f"POST /orders got {described(placed)}, expected 201 as in the starter"
+            assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201 as in the starter"
             expected.append({"id": f"o-{len(expected) + 1}", **new})
         response = get_orders(lab, status=None)
         body = read_json(lab, response)
@@ -92,7 +92,7 @@ def test_reading_changes_nothing(lab):
         same = again.text == first.text or listed is not None and orders_in(again.json()) == listed
         assert same, f"the first response was {short(first.text)}, the {nth} {short(again.text)}"
     placed = lab.post(ORDERS, json=KETTLES)
-    assert ids_in(placed) == ["o-3"], f"after three GET requests, POST /orders got {described(placed)}, expected o-3"
+    assert ids_in(placed) == ["o-3"], f"after three GET requests, POST /orders got {placed.summary}, expected o-3"
     first, again = (ids_in(get_orders(lab, status=None)) for _ in range(2))
     assert first == again, f"after a new order, one GET /orders listed {first}, and the next {again}, expected the same"
 
@@ -102,7 +102,7 @@ def test_reading_changes_nothing(lab):
 def test_the_rest_still_works(lab):
     """Placing an order and the health check still work"""
     health = lab.get("http://orders:8001/health")
-    assert health.status == 200, f"GET /health got {described(health)}, expected 200"
+    assert health.status == 200, f"GET /health got {health.summary}, expected 200"
     assert health.json() == {"status": "ok"}, f'GET /health returned {short(health.text)}, expected {{"status": "ok"}}'
     for new, expected in (
         (KETTLES, {"id": "o-3", **KETTLES}),
@@ -110,12 +110,12 @@ def test_the_rest_still_works(lab):
         ({**KETTLES, "note": "Hi"}, {"id": "o-5", **KETTLES}),
     ):
         placed = lab.post(ORDERS, json=new)
-        assert placed.status == 201, f"POST /orders got {described(placed)}, expected 201"
+        assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201"
         assert placed.json() == expected, f"POST /orders returned {short(placed.text)}, expected {json.dumps(expected)}"
     for new in ({"quantity": 2}, {"item": "cup", "quantity": "many"}):
         rejected = lab.post(ORDERS, json=new)
         assert rejected.status == 422, (
-            f"POST /orders with {json.dumps(new)} got {described(rejected)}, expected 422 as in the starter"
+            f"POST /orders with {json.dumps(new)} got {rejected.summary}, expected 422 as in the starter"
         )
 
 
@@ -128,9 +128,9 @@ def expect_unusual_orders(lab, count):
     for number, new in enumerate(UNUSUAL, count + 1):
         when = f"POST /orders with {short(json.dumps(new))}"
         placed = lab.post(ORDERS, json=new)
-        assert placed.status == 201, f"{when} got {described(placed)}, expected 201 as in the starter"
+        assert placed.status == 201, f"{when} got {placed.summary}, expected 201 as in the starter"
         response = lab.get(ORDERS)
-        assert response.ok, f"after {when}, GET /orders got {described(response)}, expected 200"
+        assert response.ok, f"after {when}, GET /orders got {response.summary}, expected 200"
         last = (orders_in(response.json()) or [None])[-1]
         assert last == {"id": f"o-{number}", **new}, (
             f"after {when}, the list ends with {short(json.dumps(last))}, expected that order as o-{number}, unchanged"
@@ -161,7 +161,7 @@ def get_orders(lab, status=200):
             "The traceback is in the logs."
         )
     good = response.status == status if status else 200 <= response.status < 300
-    assert good, f"GET /orders got {described(response)}, expected 200"
+    assert good, f"GET /orders got {response.summary}, expected 200"
     return response
 
 
@@ -208,10 +208,6 @@ def ids_in(response):
 
 def is_json(response):
     return "json" in (response.headers.get("content-type") or "")
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {short(response.text)}"
 
 
 def short(text):

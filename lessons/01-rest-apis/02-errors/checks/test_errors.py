@@ -30,7 +30,7 @@ def test_good_orders(lab):
     for order in [{"id": "o-1", "item": "teapot", "quantity": 1, "total": 45}, *placed]:
         shown = lab.get(f"{ORDERS}/{order.get('id')}")
         good = shown.status == 200 and shown.json() == order
-        assert good, f"GET /orders/{order.get('id')} got {described(shown)}, expected 200 and {json.dumps(order)}"
+        assert good, f"GET /orders/{order.get('id')} got {shown.summary}, expected 200 and {json.dumps(order)}"
     expect_orders(lab, 8, "six orders had been placed after the first two")
 
 
@@ -71,7 +71,7 @@ def test_unknown_order(lab):
         if rejected.status != 404:
             explain_mistakes(lab, rejected)
         assert rejected.status == 404, (
-            f"there is no order {order}, and GET /orders/{order} got {described(rejected)}, expected 404"
+            f"there is no order {order}, and GET /orders/{order} got {rejected.summary}, expected 404"
         )
         says(lab, rejected, order in message_of(rejected), "name the order")
     expect_orders(lab, 2, "only orders that do not exist had been requested")
@@ -199,7 +199,7 @@ def place(lab, new, status=201, when=""):
         explain_mistakes(lab, response)
     context = f"{when}, and " if when else ""
     assert response.status == status, (
-        f"{context}POST /orders with {json.dumps(new)} got {described(response)}, expected {status}"
+        f"{context}POST /orders with {json.dumps(new)} got {response.summary}, expected {status}"
     )
     return response
 
@@ -251,7 +251,7 @@ def has_number(response, number):
 
 def detail_of(lab, response, when):
     """Returns the `detail` of an error response, which must be a string."""
-    assert 400 <= response.status < 500, f"{when}, and orders returned {described(response)}, expected a 4xx"
+    assert 400 <= response.status < 500, f"{when}, and orders returned {response.summary}, expected a 4xx"
     kind = response.headers.get("content-type") or "no content type"
     assert "json" in kind, f"{when}, and the {response.status} had {kind}, expected JSON"
     body = response.json()
@@ -273,7 +273,7 @@ def detail_of(lab, response, when):
 
 def expect_orders(lab, number, when):
     response = lab.get(ORDERS)
-    assert response.status == 200, f"{when}, and GET /orders got {described(response)}, expected 200"
+    assert response.status == 200, f"{when}, and GET /orders got {response.summary}, expected 200"
     found = len(response.json()["orders"])
     assert found == number, f"{when}, and GET /orders lists {found} orders, expected {number}"
 
@@ -288,11 +288,7 @@ def expect_nothing_changed(lab, when):
         if probe.status == 409 and not has_number(probe, left):
             whole = lab.post(ORDERS, json={"item": item, "quantity": left})
             is_intact = whole.status == 201 or has_number(whole, left)
-            assert is_intact, f"{when}, and an order for all {left} {item}s got {described(whole)}, expected 201"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {short(response.text)}"
+            assert is_intact, f"{when}, and an order for all {left} {item}s got {whole.summary}, expected 201"
 
 
 def short(text):

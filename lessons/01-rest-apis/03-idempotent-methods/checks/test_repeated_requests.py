@@ -49,7 +49,7 @@ def test_put_creates_an_order(lab):
     lab.hint("A rejected order must leave no trace. Call `take` first: it raises if the order cannot be placed.")
     when = "every PUT for b-2 had been rejected"
     missing = lab.get(f"{ORDERS}/b-2")
-    assert missing.status == 404, f"{when}, and GET /orders/b-2 got {described(missing)}, expected 404"
+    assert missing.status == 404, f"{when}, and GET /orders/b-2 got {missing.summary}, expected 404"
     expect_stock(lab, when, kettle=8)
     expect_created(lab, put(lab, "b-2", 8), f"{when} until now")
     expect_stock(lab, "all ten kettles had been ordered", kettle=0)
@@ -125,7 +125,7 @@ def test_a_changed_order(lab):
     expect_stock(lab, when, kettle=1, cup=38)
     expect_orders(lab, 3, "one order had been placed, and two had been changed")
     placed = lab.post(ORDERS, json={"item": "teapot", "quantity": 3})
-    assert placed.status == 201, f"POST /orders got {described(placed)}, expected 201 as before"
+    assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201 as before"
     order = placed.json()["id"]
     lab.hint(f"A PUT replaces the whole order, however it was created. Without a quantity, it is for one. {CHANGES}")
     when = f"{order} had been placed with a POST for 3 teapots, and replaced by a PUT without a quantity"
@@ -146,7 +146,7 @@ def test_two_customers(lab):
         put(lab, order, 3)
     for _ in range(2):
         placed = lab.post(ORDERS, json={"item": "kettle", "quantity": 1})
-        assert placed.status == 201, f"POST /orders got {described(placed)}, expected 201 as before"
+        assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201 as before"
     expect_orders(lab, 6, "two customers had each sent a PUT with their own ID, and two had sent a POST")
     expect_stock(lab, "two orders for three kettles and two orders for one had been placed", kettle=2)
     lab.hint("Use the ID exactly as the app sent it. IDs that merely look alike are different orders.")
@@ -159,7 +159,7 @@ def test_two_customers(lab):
         taken = [listed["id"] for listed in lab.get(ORDERS).json()["orders"]]
         placed = lab.post(ORDERS, json={"item": "cup"})
         assert placed.status == 201 and placed.json()["id"] not in taken, (
-            f"POST /orders got {described(placed)}, expected 201 and an ID that no other order has"
+            f"POST /orders got {placed.summary}, expected 201 and an ID that no other order has"
         )
         lab.delete(f"{ORDERS}/{order}")
 
@@ -176,7 +176,7 @@ def test_cancel_twice(lab):
     shown = lab.get(f"{ORDERS}/b-1")
     is_marked = shown.ok and "cancel" in shown.text.lower()
     assert shown.status in GONE or is_marked, (
-        f"b-1 had been cancelled, and GET /orders/b-1 got {described(shown)}, expected 404"
+        f"b-1 had been cancelled, and GET /orders/b-1 got {shown.summary}, expected 404"
     )
     for order in lab.get(ORDERS).json()["orders"]:
         assert order["id"] != "b-1" or "cancel" in json.dumps(order).lower(), (
@@ -196,7 +196,7 @@ def test_cancel_twice(lab):
     lab.hint(ONCE)
     for copy in lab.burst(f"{ORDERS}/b-1", times=3, method="DELETE"):
         good = copy.status in (204, *GONE)
-        assert good, f"three DELETEs for b-1 arrived at once, and one got {described(copy)}, expected 204 or 404"
+        assert good, f"three DELETEs for b-1 arrived at once, and one got {copy.summary}, expected 204 or 404"
     expect_stock(lab, "three DELETEs for the new b-1 had arrived at once", cup=44)
     # A missing 201 for an ID that was never used is reported by test_put_creates_an_order.
     if put(lab, "b-2", 2).status == 201:
@@ -213,7 +213,7 @@ def put(lab, order, quantity, item="kettle"):
         lab.hint(
             '405 means that the path exists, but not for PUT. Add a function with `@app.put("/orders/{order_id}")`.'
         )
-    assert response.ok, f"PUT /orders/{order} for {quantity} {item}s got {described(response)}, expected a success"
+    assert response.ok, f"PUT /orders/{order} for {quantity} {item}s got {response.summary}, expected a success"
     return response
 
 
@@ -222,31 +222,31 @@ def cancel(lab, order, what, exists=True):
     if response.status >= 500:
         lab.hint("`ORDERS.pop` raises a KeyError if there is no such order. The traceback is in the logs.")
     allowed, expected = ((204,), "204") if exists else ((204, *GONE), "204 or 404")
-    assert response.status in allowed, f"{what} /orders/{order} got {described(response)}, expected {expected}"
+    assert response.status in allowed, f"{what} /orders/{order} got {response.summary}, expected {expected}"
 
 
 def expect_created(lab, response, when):
     if response.status == 200:
         lab.hint("The order is new, so the status must be 201 Created. Set `response.status_code = 201` in that case.")
-    assert response.status == 201, f"{when}, and the PUT got {described(response)}, expected 201"
+    assert response.status == 201, f"{when}, and the PUT got {response.summary}, expected 201"
 
 
 def expect_updated(lab, response, when):
     if response.status == 201:
         lab.hint(CREATED)
-    assert response.status == 200, f"{when}, and the PUT got {described(response)}, expected 200"
+    assert response.status == 200, f"{when}, and the PUT got {response.summary}, expected 200"
 
 
 def expect_rejected(lab, order, new, status, when):
     response = lab.put(f"{ORDERS}/{order}", json=new)
     assert response.status == status, (
-        f"{when}, and PUT /orders/{order} with {json.dumps(new)} got {described(response)}, expected {status}"
+        f"{when}, and PUT /orders/{order} with {json.dumps(new)} got {response.summary}, expected {status}"
     )
 
 
 def expect_order(lab, order, quantity, when, item="kettle"):
     shown = lab.get(f"{ORDERS}/{order}")
-    assert shown.status == 200, f"{when}, and GET /orders/{order} got {described(shown)}, expected 200"
+    assert shown.status == 200, f"{when}, and GET /orders/{order} got {shown.summary}, expected 200"
     found = shown.json()
     if found.get("quantity") == quantity and found.get("total") != PRICES[item] * quantity:
         lab.hint("The total has to change with the quantity. `save` updates both.")
@@ -271,7 +271,3 @@ def expect_stock(lab, when, **changed):
     for item, number in (STOCK | changed).items():
         left = stock.get(item)
         assert left == number, f"{when}, and GET /stock says that {left} {item}s are left, expected {number}"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -95,7 +95,7 @@ def test_unknown_orders(lab):
         rejected = lab.request(method, f"http://{city}:8001{path}")
         explain(lab, rejected)
         assert rejected.status == 404, (
-            f"{city} has no such order, and {method} {path} got {described(rejected)}, expected 404"
+            f"{city} has no such order, and {method} {path} got {rejected.summary}, expected 404"
         )
     lab.hint("Look the order up in ORDERS on every request. It may have been placed since the last one.")
     # A rejected order is reported by test_the_rest_still_works.
@@ -113,13 +113,13 @@ def test_unknown_orders(lab):
 def test_closed(lab):
     """While a shop is closed, nobody can place or change an order"""
     paths = ("/orders/o-1", "/orders/b-1")
-    before = [described(lab.get(f"http://basel:8001{path}")) for path in paths]
+    before = [lab.get(f"http://basel:8001{path}").summary for path in paths]
     for path, body, _ in (*CHANGES, *CHANGES, ("/orders/o-1", {"item": "teapot", "quantity": 3}, 200)):
         rejected = lab.put(f"http://basel:8001{path}", json=body)
-        assert rejected.status in CLOSED, f"basel is closed, and PUT {path} got {described(rejected)}, expected 409"
+        assert rejected.status in CLOSED, f"basel is closed, and PUT {path} got {rejected.summary}, expected 409"
     lab.hint("Reject the request in a dependency. If it raises, the endpoint never runs, so nothing changes.")
     for path, expected in zip(paths, before):
-        after = described(lab.get(f"http://basel:8001{path}"))
+        after = lab.get(f"http://basel:8001{path}").summary
         assert after == expected, f"after the rejected requests, GET {path} in basel got {after}, expected {expected}"
 
 
@@ -138,7 +138,7 @@ def test_the_rest_still_works(lab):
             if changed.status == 404:
                 lab.hint("A PUT may create an order, so `put_order` must not require it to exist.")
             assert changed.status == status, (
-                f"{city} is open, and PUT {path} got {described(changed)}, expected {status}"
+                f"{city} is open, and PUT {path} got {changed.summary}, expected {status}"
             )
         lab.hint("`wrap_as_gift` must change the stored order. Return `ORDERS[order_id]` itself, not a copy.")
         wrapped = {"id": "o-1", "item": "cup", "quantity": 2, "gift": True}
@@ -162,16 +162,16 @@ def test_the_rest_still_works(lab):
     for body in ({"item": "elephant"}, {"item": "cup", "quantity": 0}, {"item": "cup", "gift": True}):
         rejected = lab.put("http://berlin:8001/orders/b-2", json=body)
         assert rejected.status == 422, (
-            f"PUT /orders/b-2 with {json.dumps(body)} got {described(rejected)}, expected 422"
+            f"PUT /orders/b-2 with {json.dumps(body)} got {rejected.summary}, expected 422"
         )
     missing = lab.get("http://berlin:8001/orders/b-2")
-    assert not missing.ok, f"every PUT for b-2 had been rejected, and GET got {described(missing)}, expected 404"
+    assert not missing.ok, f"every PUT for b-2 had been rejected, and GET got {missing.summary}, expected 404"
 
 
 def get(lab, city, path):
     response = lab.get(f"http://{city}:8001{path}")
     explain(lab, response)
-    assert response.status == 200, f"GET {path} in {city} got {described(response)}, expected 200"
+    assert response.status == 200, f"GET {path} in {city} got {response.summary}, expected 200"
     return response
 
 
@@ -200,7 +200,3 @@ def expect_passed(run, name):
     test = f"TestEnvironment::{name}"
     if test not in run.passed:
         raise AssertionError(run.failed.get(test, f"{name} did not run").removeprefix("Failed: "))
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

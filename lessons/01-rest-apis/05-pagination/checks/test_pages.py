@@ -76,7 +76,7 @@ def test_new_orders(lab):
         seen += page
         for _ in range(2):
             placed = lab.post(ORDERS, json={"item": "cup"})
-            assert placed.status == 201, f"POST /orders got {described(placed)}, expected 201"
+            assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201"
             new.insert(0, placed.json()["id"])
     expect_once(seen, NEWEST_FIRST, "two customers placed an order after each page")
     lab.hint(f"The first page starts with the newest order, whatever its ID. {FRESH}")
@@ -134,12 +134,12 @@ def test_limits(lab):
         assert found == expected, f"GET /orders{query} returned {found} orders, expected {expected}"
     for limit in (-1, -100, "ten", 2.5):
         rejected = lab.get(f"{ORDERS}?limit={limit}")
-        assert rejected.status == 422, f"GET /orders?limit={limit} got {described(rejected)}, expected 422"
+        assert rejected.status == 422, f"GET /orders?limit={limit} got {rejected.summary}, expected 422"
     # The text also allows the nearest sensible page size instead of an error.
     for limit, sizes in ((0, (1, 20)), (101, (100,)), (100_000, (100,))):
         response = lab.get(f"{ORDERS}?limit={limit}")
         found = len(response.json()["orders"]) if response.ok else None
-        got = f"{response.status} with {found} orders" if response.ok else described(response)
+        got = f"{response.status} with {found} orders" if response.ok else response.summary
         assert response.status == 422 or found in sizes, f"GET /orders?limit={limit} got {got}, expected 422"
     # There is no link yet if only the limit has been fixed.
     link = get(lab, f"{ORDERS}?limit=5").get("next")
@@ -149,7 +149,7 @@ def test_limits(lab):
             url = urljoin(ORDERS, link.replace("limit=5", f"limit={limit}"))
             response = lab.get(url)
             good = 400 <= response.status < 500 or limit > 0 and response.ok and len(response.json()["orders"]) <= 100
-            assert good, f"GET {path_of(url)} got {described(response)}, expected 422"
+            assert good, f"GET {path_of(url)} got {response.summary}, expected 422"
 
 
 @pytest.mark.points(3)
@@ -192,7 +192,7 @@ def test_malformed_cursors(lab):
         query = urlencode([(name, value if name == "limit" else cursor) for name, value in parse_qsl(parts.query)])
         url = parts._replace(query=query).geturl()
         response = lab.get(url)
-        assert 0 < response.status < 500, f"GET {path_of(url)} got {described(response)}, expected a page or a 4xx"
+        assert 0 < response.status < 500, f"GET {path_of(url)} got {response.summary}, expected a page or a 4xx"
 
 
 def read_all(lab, limit):
@@ -222,7 +222,7 @@ def get(lab, url):
     response = lab.get(url)
     if response.status in (404, 405) and "?" not in url:
         lab.hint('`next` must be the whole path, such as "/orders?limit=30&before=o-1221", not just the ID.')
-    assert response.status == 200, f"GET {path_of(url)} got {described(response)}, expected 200"
+    assert response.status == 200, f"GET {path_of(url)} got {response.summary}, expected 200"
     body = response.json()
     good = isinstance(body, dict) and isinstance(body.get("orders"), list)
     assert good, f"GET {path_of(url)} returned {response.text[:200]}, expected an object with a list `orders`"
@@ -232,7 +232,7 @@ def get(lab, url):
 def cancel(lab, *orders):
     for order in dict.fromkeys(orders):
         gone = lab.delete(f"{ORDERS}/{order}")
-        assert gone.ok, f"DELETE /orders/{order} got {described(gone)}, expected a success"
+        assert gone.ok, f"DELETE /orders/{order} got {gone.summary}, expected a success"
 
 
 def expect_once(seen, expected, when):
@@ -266,7 +266,3 @@ def counted(orders):
 
 def span(orders):
     return f"{counted(orders)} from {orders[0]} to {orders[-1]}" if len(orders) > 1 else "".join(orders) or "no orders"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -30,7 +30,7 @@ def test_own_orders(lab):
     """Customers with a token can place, view and cancel their orders"""
     for customer, own in (("mia", "o-1"), ("ben", "o-2")):
         shown = expect(lab, "GET", f"/{own}", customer, 200, f"{own} is theirs")
-        assert shown.json().get("id") == own, f"{customer} asked for {own} and got {described(shown)}, expected {own}"
+        assert shown.json().get("id") == own, f"{customer} asked for {own} and got {shown.summary}, expected {own}"
     for customer in ("mia", "ben", "Zoë"):
         order = expect(lab, "POST", "", customer, 201, "to order a cup", CUP).json()
         owner = order.get("customer")
@@ -46,10 +46,10 @@ def test_own_orders(lab):
         ("a staff token", signed("mia", role="staff")),
     ):
         shown = ask(lab, "GET", "/o-1", token)
-        assert shown.status == 200, f"Mia asked for her order with {what}, and got {described(shown)}, expected 200"
+        assert shown.status == 200, f"Mia asked for her order with {what}, and got {shown.summary}, expected 200"
     lab.hint("Protect the `/orders` endpoints, not the whole app: a health check has no token.")
     health = lab.get(HEALTH)
-    assert health.status == 200, f"GET /health without a token got {described(health)}, expected 200"
+    assert health.status == 200, f"GET /health without a token got {health.summary}, expected 200"
 
 
 @pytest.mark.points(3)
@@ -75,13 +75,13 @@ def test_other_orders(lab):
     ):
         lie = ask(lab, "POST", "", signed("ben"), body, headers)
         good = not lie.ok or lie.json().get("customer") != "mia"
-        assert good, f"Ben ordered with his token and {how}, and got {described(lie)}: he can order in Mia's name"
+        assert good, f"Ben ordered with his token and {how}, and got {lie.summary}: he can order in Mia's name"
     lab.hint("Compare the two names exactly, with `!=`. With `in`, part of a name is enough.")
     for name in ("mi", "miamia", "MIA"):
         expect_hidden(lab, "GET", "o-1", f"a customer called {name}", signed(name))
     nameless = ask(lab, "GET", "/o-1", signed(""))
     assert nameless.status in (401, 403, 404), (
-        f"GET /orders/o-1 with a token whose `sub` is empty got {described(nameless)}, expected 401 or 404"
+        f"GET /orders/o-1 with a token whose `sub` is empty got {nameless.summary}, expected 401 or 404"
     )
     lab.hint("The staff role only grants access to the list of all orders. `find_order` should ignore it.")
     for method in ("GET", "DELETE"):
@@ -91,7 +91,7 @@ def test_other_orders(lab):
     for method, before in hidden.items():
         gone = expect(lab, method, "/o-1", "ben", 404, "Mia had cancelled it")
         assert before.status == 403 or before.text == gone.text, (
-            f"Ben got {described(before)} while o-1 existed, and {described(gone)} after Mia had cancelled it: "
+            f"Ben got {before.summary} while o-1 existed, and {gone.summary} after Mia had cancelled it: "
             "he can tell which orders exist"
         )
 
@@ -155,7 +155,7 @@ def test_wrong_tokens(lab):
     ):
         expect_401(lab, ask(lab, "GET", "/o-1", token), f"GET /orders/o-1 with {what}")
     early = ask(lab, "GET", "/o-1", signed("mia", nbf=LATER - 1))
-    assert early.status < 500, f"GET /orders/o-1 with a token for a later date got {described(early)}, expected 401"
+    assert early.status < 500, f"GET /orders/o-1 with a token for a later date got {early.summary}, expected 401"
     lab.hint(
         "Verify the token on every request, without a cache. "
         "`jwt.decode` rejects an expired token unless an option tells it not to."
@@ -208,7 +208,7 @@ def test_key_from_environment(lab):
 def test_staff(lab):
     """Only staff can list all orders"""
     listed = ask(lab, "GET", "", signed("sam", role="staff"))
-    assert listed.status == 200, f"Sam is staff, and GET /orders with his token got {described(listed)}, expected 200"
+    assert listed.status == 200, f"Sam is staff, and GET /orders with his token got {listed.summary}, expected 200"
     found = [order["id"] for order in listed.json()["orders"]]
     assert found == ["o-1", "o-2"], f"Sam is staff, and sees {', '.join(found) or 'no orders'}, expected o-1 and o-2"
     response = ask(lab, "GET", "", signed("ben"), headers={"X-Role": "staff"})
@@ -217,10 +217,10 @@ def test_staff(lab):
     elif response.status == 401:
         lab.hint("The service knows that this is Ben. Logging in again would not help him, so return 403.")
     assert response.status == 403, (
-        f"Ben is a customer, and GET /orders with his token got {described(response)}, expected 403"
+        f"Ben is a customer, and GET /orders with his token got {response.summary}, expected 403"
     )
     stranger = lab.get(ORDERS)
-    assert stranger.status == 401, f"GET /orders without a token got {described(stranger)}, expected 401"
+    assert stranger.status == 401, f"GET /orders without a token got {stranger.summary}, expected 401"
     lab.hint('Only the role counts, and it must match exactly. Compare `token.get("role")` with "staff".')
     for name, role, status in (
         ("anna", "staff", 200),
@@ -237,10 +237,10 @@ def test_staff(lab):
         response = ask(lab, "GET", "", signed(name, role=role))
         has = "no role" if role is None else f"the role {role!r}"
         assert response.status == status, (
-            f"GET /orders with a token for {name} with {has} got {described(response)}, expected {status}"
+            f"GET /orders with a token for {name} with {has} got {response.summary}, expected {status}"
         )
     response = ask(lab, "GET", "?role=staff", signed("ben"))
-    assert not response.ok, f"Ben sent GET /orders?role=staff, and got {described(response)}, expected 403"
+    assert not response.ok, f"Ben sent GET /orders?role=staff, and got {response.summary}, expected 403"
     # An order that cannot be placed is reported by test_own_orders.
     if (placed := ask(lab, "POST", "", signed("ben"), CUP)).ok:
         lab.hint("Leave the body of `list_orders` as it was. Sam needs every order in full, including new ones.")
@@ -255,7 +255,7 @@ def expect(lab, method, path, customer, status, why, body=None):
     if response.status == 422:
         lab.hint("An endpoint still requires the X-Customer header. Read the customer from the token everywhere.")
     assert response.status == status, (
-        f"{customer} sent {method} /orders{path} with a token ({why}), and got {described(response)}, expected {status}"
+        f"{customer} sent {method} /orders{path} with a token ({why}), and got {response.summary}, expected {status}"
     )
     return response
 
@@ -264,7 +264,7 @@ def expect_hidden(lab, method, order, who, token, headers=None):
     response = ask(lab, method, f"/{order}", token, headers=headers)
     if response.status == 401:
         lab.hint("401 is for a caller you do not know, but this token is valid. Return 404, as for an unknown order.")
-    what = f"{who} sent {method} /orders/{order} for someone else's order, and got {described(response)}"
+    what = f"{who} sent {method} /orders/{order} for someone else's order, and got {response.summary}"
     assert response.status in (403, 404), f"{what}, expected 404"
     if any(detail in response.text for detail in ("Mill Lane", "Harbour Street", "teapot")):
         lab.hint("The error must not reveal anything about the order.")
@@ -288,7 +288,7 @@ def expect_rejected_everywhere(lab, what, token, hint):
 
 
 def expect_401(lab, response, what):
-    assert response.status == 401, f"{what} got {described(response)}, expected 401"
+    assert response.status == 401, f"{what} got {response.summary}, expected 401"
     if not (response.headers.get("www-authenticate") or "").lower().startswith("bearer"):
         lab.hint('Every 401 needs a challenge. Pass `headers={"WWW-Authenticate": "Bearer"}` to the HTTPException.')
         raise AssertionError(f"{what} got 401 without the header `WWW-Authenticate: Bearer`, expected that header")
@@ -320,9 +320,3 @@ def expect_passed(run, name):
     test = f"TestEnvironment::{name}"
     if test not in run.passed:
         raise AssertionError(run.failed.get(test, f"{name} did not run").removeprefix("Failed: "))
-
-
-def described(response):
-    if response.status == 0:
-        return f"no response ({response.error})"
-    return f"{response.status} {response.text[:200]}".rstrip()

@@ -37,7 +37,7 @@ def test_old_app(lab):
     lab.get(f"{OLD}/screens/o-1")
     after = lab.get(f"{NEW}/screens/o-1")
     assert after.text == before.text, (
-        f"o-1 was opened in the old app, and now the new app shows {described(after)}, expected {described(before)}"
+        f"o-1 was opened in the old app, and now the new app shows {after.summary}, expected {before.summary}"
     )
 
     lab.hint(
@@ -65,7 +65,7 @@ def test_orders_without_a_phone(lab):
     lab.hint("The courier needs the number. Only the old app may leave it out: in version 2, `phone` stays required.")
     for body in ({"item": "cup"}, {"item": "cup", "phone": None}, {"item": "cup", "phone": ["555-0100"]}):
         rejected = lab.post(ORDERS + V2, json=body)
-        assert rejected.status == 422, f"POST {V2} with {json.dumps(body)} got {described(rejected)}, expected 422"
+        assert rejected.status == 422, f"POST {V2} with {json.dumps(body)} got {rejected.summary}, expected 422"
 
 
 @pytest.mark.points(4)
@@ -101,7 +101,7 @@ def test_one_shop(lab):
         screen = lab.get(f"{other}/screens/{order}")
         when = f"{order} was placed in the {name(one)}, and "
         # The old app's price is reported by test_old_app.
-        assert screen.ok, f"{when}the {name(other)} shows {described(screen)}, expected the order"
+        assert screen.ok, f"{when}the {name(other)} shows {screen.summary}, expected the order"
         assert f"{order}: {item}" in screen.text, f"{when}the {name(other)} shows {screen.text}, expected a {item}"
         if other == NEW:
             expect_screen(screen, other, order, item, when)
@@ -154,7 +154,7 @@ def place(lab, app, item):
         problem = "which it did not understand" if response.ok else "expected 201"
         raise AssertionError(
             f"a customer ordered a {item} in the {name(app)}, which sent POST {path} with {json.dumps(body)} "
-            f"and got {described(response)}, {problem}"
+            f"and got {response.summary}, {problem}"
         )
     return placed.json().rsplit(" ", 1)[-1].rstrip(".")
 
@@ -166,7 +166,7 @@ def shown(order, item, cents):
 def expect_screen(screen, app, order, item, when=""):
     expected = shown(order, item, CENTS[item])
     good = screen.status == 200 and screen.json() == expected
-    assert good, f"{when}the {name(app)} shows {described(screen)}, expected {expected!r}"
+    assert good, f"{when}the {name(app)} shows {screen.summary}, expected {expected!r}"
 
 
 def expect_round_trip(lab, path, body, price, hint_for_get):
@@ -174,14 +174,14 @@ def expect_round_trip(lab, path, body, price, hint_for_get):
     expected = {"item": body["item"], "price": price}
     placed = lab.post(ORDERS + path, json=body)
     assert placed.status == 201 and has_fields(placed, expected), (
-        f"POST {path} with {json.dumps(body)} got {described(placed)}, expected 201 and {json.dumps(expected)} in it"
+        f"POST {path} with {json.dumps(body)} got {placed.summary}, expected 201 and {json.dumps(expected)} in it"
     )
     expected["id"] = placed.json().get("id")
     read = lab.get(f"{ORDERS}{path}/{expected['id']}")
     if not (read.status == 200 and has_fields(read, expected)):
         lab.hint(hint_for_get)
         raise AssertionError(
-            f"GET {path}/{expected['id']} got {described(read)}, expected 200 and {json.dumps(expected)} in it"
+            f"GET {path}/{expected['id']} got {read.summary}, expected 200 and {json.dumps(expected)} in it"
         )
 
 
@@ -203,19 +203,19 @@ def expect_errors(lab, path, valid):
     for order in ("o-999", "o-0", "teapot"):
         unknown = lab.get(f"{ORDERS}{path}/{order}")
         assert unknown.status == 404, (
-            f"there is no order {order}, and GET {path}/{order} got {described(unknown)}, expected 404"
+            f"there is no order {order}, and GET {path}/{order} got {unknown.summary}, expected 404"
         )
     lab.hint("Call `add_order` first in both versions. It raises a 422 if the shop does not sell the item.")
     rejected = lab.post(ORDERS + path, json=valid | {"item": "elephant"})
     assert rejected.status == 422, (
-        f"the shop does not sell elephants, and POST {path} for one got {described(rejected)}, expected 422"
+        f"the shop does not sell elephants, and POST {path} for one got {rejected.summary}, expected 422"
     )
     lab.hint("Give the request a model with a required `item: str`. FastAPI then returns 422 for an invalid body.")
     for bad in lab.bad_inputs(valid):
         # The phone number has a check of its own.
         if "`phone`" not in str(bad):
             rejected = lab.post(ORDERS + path, body=bad.body, headers=AS_JSON)
-            assert rejected.status == 422, f"POST {path} with {bad} got {described(rejected)}, expected 422"
+            assert rejected.status == 422, f"POST {path} with {bad} got {rejected.summary}, expected 422"
 
 
 def explain(lab, response):
@@ -240,7 +240,3 @@ def shape(path):
 
 def name(app):
     return "old app" if app == OLD else "new app"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

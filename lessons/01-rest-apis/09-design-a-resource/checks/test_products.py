@@ -253,13 +253,13 @@ def test_writing_hides_the_purchase_price(lab):
         # Other checks judge these statuses, except that the first request must work.
         if body == {"price": 800_000}:
             lab.hint("This check needs a working PATCH endpoint.")
-            assert response.ok, f"{what} got {described(response)}, expected 200"
+            assert response.ok, f"{what} got {response.summary}, expected 200"
         if response.ok:
             lab.hint(model)
             expect_only_public(response.json(), what)
         lab.hint("An error message is a response too. Say which rule was broken, without the stored values.")
         assert str(secret) not in response.text, (
-            f"{what} got {described(response)}, expected a response without the purchase price ({secret})"
+            f"{what} got {response.summary}, expected a response without the purchase price ({secret})"
         )
 
 
@@ -335,12 +335,12 @@ def send(lab, method, path, body=None, expect=200, when="", on_500=None, on_422=
         if on_422 and response.status in LOSS:
             lab.hint(on_422)
         diagnose(lab, method, response, on_500)
-    assert response.status in statuses, f"{what} got {described(response)}, expected {' or '.join(map(str, statuses))}"
+    assert response.status in statuses, f"{what} got {response.summary}, expected {' or '.join(map(str, statuses))}"
     if response.status >= 400:
         has_detail = '"detail"' in response.text and isinstance(response.json().get("detail"), str)
         if not has_detail:
             lab.hint("Raise an `HTTPException` with a string, or a `RequestValidationError` for the handler in main.py.")
-        assert has_detail, f"{what} got {described(response)}, expected a string in `detail`"
+        assert has_detail, f"{what} got {response.summary}, expected a string in `detail`"
     return response
 
 
@@ -376,7 +376,7 @@ def create(lab, new, taken=GIVEN, when=""):
     response = send(lab, "POST", "/products", new, expect=201, when=when, on_422=VALID)
     found = response.json()
     product_id = found.get("id") if isinstance(found, dict) else None
-    assert isinstance(product_id, str), f"POST /products got {described(response)}, expected a product with a string as its `id`"
+    assert isinstance(product_id, str), f"POST /products got {response.summary}, expected a product with a string as its `id`"
     used = [product["id"] for product in taken]
     if product_id in used:
         lab.hint("Take each ID from `next(NUMBERS)`. An ID that is calculated from PRODUCTS repeats after a DELETE.")
@@ -395,7 +395,7 @@ def listed(lab, path, when="", on_500=None):
     is_list = isinstance(products, list) and all(isinstance(product, dict) for product in products)
     if not is_list:
         lab.hint('Wrap a list of the products in an object: `{"products": list(PRODUCTS.values())}`.')
-    assert is_list, f"GET {path} got {described(response)}, expected an object with a list of products in `products`"
+    assert is_list, f"GET {path} got {response.summary}, expected an object with a list of products in `products`"
     return products
 
 
@@ -433,7 +433,3 @@ def public(product):
 
 def lead(when):
     return f"{when}, and " if when else ""
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}".strip()

@@ -68,7 +68,7 @@ def test_orders(lab):
 
     lab.hint("`session.get` returns `None` if there is no such row. Return a 404 in that case.")
     missing = lab.get(f"{ORDERS}/999")
-    assert missing.status == 404, f"there is no order 999, and GET /orders/999 got {described(missing)}, expected 404"
+    assert missing.status == 404, f"there is no order 999, and GET /orders/999 got {missing.summary}, expected 404"
 
     with slow_database(lab):
         last = place(lab, TEA_SET)
@@ -110,7 +110,7 @@ def test_all_or_nothing(lab):
         )
         response = lab.post(ORDERS, json=body_of(lines))
         assert response.status == status and item in response.text, (
-            f"POST /orders for {listed(lines)} got {described(response)}, expected a {status} that names the {item}"
+            f"POST /orders for {listed(lines)} got {response.summary}, expected a {status} that names the {item}"
         )
         lab.hint(ONE_COMMIT)
         expect_stock(lab, left_after([first]), f"an order for {listed(lines)} had been rejected")
@@ -123,7 +123,7 @@ def test_all_or_nothing(lab):
     lab.hint("An item with a stock of 0 still exists. Return a 422 only if there is no such row.")
     response = lab.post(ORDERS, json=body_of([("kettle", 1)]))
     assert response.status == 409, (
-        f"the kettles were sold out, and POST /orders for one got {described(response)}, expected 409"
+        f"the kettles were sold out, and POST /orders for one got {response.summary}, expected 409"
     )
     lab.hint(ONE_COMMIT)
     ids = [order["id"] for order in stored_up_to(lab, second["id"])]
@@ -197,7 +197,7 @@ def test_no_deadlock(lab):
     if deadlocked(lab):
         lab.hint(DEADLOCK)
     when = "one customer ordered a teapot and 4 cups while another ordered 4 cups and a teapot"
-    assert response.status == 201, f"{when}, and POST /orders got {described(response)}, expected 201"
+    assert response.status == 201, f"{when}, and POST /orders got {response.summary}, expected 201"
     expect_stock(lab, left_after([first] * 3), f"after a first such order, {when}")
 
 
@@ -248,7 +248,7 @@ def recover(lab):
         response = lab.get(f"{SHOP}/stock")
         if response.ok:
             return
-    raise AssertionError(f"the database had recovered, and GET /stock still got {described(response)}, expected 200")
+    raise AssertionError(f"the database had recovered, and GET /stock still got {response.summary}, expected 200")
 
 
 def sql_errors(lab):
@@ -270,7 +270,7 @@ def place(lab, lines, customer="Mia"):
         lab.hint("A table is missing. Call `SQLModel.metadata.create_all(engine)` below all the models.")
     elif "for OrderOut" in logs:
         lab.hint("`order_out` needs `id`, `customer` and `lines`. An order has no ID until it has been committed.")
-    what = f"POST /orders for {listed(lines)} got {described(response)}"
+    what = f"POST /orders for {listed(lines)} got {response.summary}"
     assert response.status == 201, f"{what}, expected 201"
     order, expected = response.json(), totals(body_of(lines))
     assert order.get("customer") == customer and totals(order) == expected, f"{what}, expected {customer}'s order"
@@ -286,19 +286,19 @@ def stored_up_to(lab, last):
 def expect_stored(lab, order, when):
     response = lab.get(f"{ORDERS}/{order['id']}")
     assert response.status == 200 and essence(response.json()) == essence(order), (
-        f"{when}, and GET /orders/{order['id']} got {described(response)}, expected {order}"
+        f"{when}, and GET /orders/{order['id']} got {response.summary}, expected {order}"
     )
 
 
 def expect_stock(lab, expected, when):
     response = lab.get(f"{SHOP}/stock")
-    assert response.status == 200, f"{when}, and GET /stock got {described(response)}, expected 200"
+    assert response.status == 200, f"{when}, and GET /stock got {response.summary}, expected 200"
     assert response.json() == expected, f"{when}, and GET /stock: the body was {response.text}, expected {expected}"
 
 
 def expect_page(lab, path, orders, has_next):
     response = lab.get(SHOP + path)
-    assert response.status == 200, f"GET {path} got {described(response)}, expected 200"
+    assert response.status == 200, f"GET {path} got {response.summary}, expected 200"
     page = response.json()
     ids, expected = [order["id"] for order in page["orders"]], [order["id"] for order in orders]
     assert ids == expected, f"GET {path} returned the orders {ids}, expected {expected}"
@@ -326,7 +326,7 @@ def expect_honest_outage(lab, method, path, body=None):
     with lab.fault("down", **LINK):
         response = lab.request(method, SHOP + path, json=body)
     assert response.is_server_error, (
-        f"the database was down, and {method} {path} got {described(response)}, expected a 5xx"
+        f"the database was down, and {method} {path} got {response.summary}, expected a 5xx"
     )
     recover(lab)
     lab.hint("Write your own error message. The exception's text belongs in the log.")
@@ -344,7 +344,7 @@ def expect_honest_interruptions(lab):
         if response.status == 201:
             expect_stored(lab, response.json(), f"{when}, which got a 201")
             return
-        assert response.is_server_error, f"{when}, and POST /orders got {described(response)}, expected a 5xx"
+        assert response.is_server_error, f"{when}, and POST /orders got {response.summary}, expected a 5xx"
 
 
 def body_of(lines, customer="Mia"):
@@ -369,7 +369,3 @@ def left_after(orders):
 
 def listed(lines):
     return " and ".join(f"{quantity} {item}{'s' * (quantity > 1)}" for item, quantity in lines)
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -52,7 +52,7 @@ def test_sign_up(lab):
         else:
             lab.hint("Describe the body with a Pydantic model that has the table's limits, and FastAPI returns a 422.")
         response = lab.post(ACCOUNTS, json=body)
-        assert response.status == 422, f"POST /accounts with {what} got {described(response)}, expected 422"
+        assert response.status == 422, f"POST /accounts with {what} got {response.summary}, expected 422"
     lab.assert_no_500("POST", ACCOUNTS, account("ben"))
     assert backup(lab) == before, "only invalid sign-ups were sent, and the backup has changed, expected no change"
 
@@ -60,21 +60,21 @@ def test_sign_up(lab):
         response = sign_up(lab, name, password)
         if fields(response).get("username") != name:
             lab.hint("Return the new account's `username`, and neither its password nor its hash.")
-            raise AssertionError(f"POST /accounts got {described(response)}, expected {{'username': '{name}'}} in it")
+            raise AssertionError(f"POST /accounts got {response.summary}, expected {{'username': '{name}'}} in it")
 
     lab.hint("Raise a 409 if the name is in `ACCOUNTS`, before you store anything.")
     before = backup(lab)
     for name in ("sam", "ben"):
         response = lab.post(ACCOUNTS, json=account(name, "this account is mine now"))
         assert response.status == 409, (
-            f"POST /accounts for the taken name {name} got {described(response)}, expected 409"
+            f"POST /accounts for the taken name {name} got {response.summary}, expected 409"
         )
         assert backup(lab) == before, f"a second sign-up as {name} got 409 but changed the backup, expected no change"
 
     lab.hint('The scopes of a new account come from `CUSTOMER_SCOPES`, never from the request. Use `extra="forbid"`.')
     for name, extra in (("anna", {"scopes": [READ_ALL]}), ("tom", {"scope": READ_ALL})):
         response = lab.post(ACCOUNTS, json=account(name) | extra)
-        what = f"POST /accounts with {json.dumps(extra)} got {described(response)}"
+        what = f"POST /accounts with {json.dumps(extra)} got {response.summary}"
         assert response.status in (201, 422), f"{what}, expected 422"
         assert backup(lab).count(READ_ALL) == before.count(READ_ALL), (
             f"{what}, and the backup shows that the scope was stored, expected that only Sam has it"
@@ -99,7 +99,7 @@ def test_hashes(lab):
         ("a sign-in", sign_in(lab, "ben")),
         ("a failed sign-in", sign_in(lab, "mia", password)),
     ):
-        assert not reveals(response.text, password), f"{what} got {described(response)}, expected no password or hash"
+        assert not reveals(response.text, password), f"{what} got {response.summary}, expected no password or hash"
     for line in lab.logs("orders").splitlines():
         assert not reveals(line, password), f"orders logged {line[:200]!r}, expected no password or hash in the logs"
 
@@ -149,7 +149,7 @@ def test_sign_in(lab):
         lab.hint("If the endpoints require scopes, the token needs a `scope` claim: one string, separated by spaces.")
         order = ask(lab, "POST", "/orders", response.json()["access_token"])
         assert order.status == 201, (
-            f"{name} signed in, and POST /orders with the token got {described(order)}, expected 201"
+            f"{name} signed in, and POST /orders with the token got {order.summary}, expected 201"
         )
 
 
@@ -163,7 +163,7 @@ def test_failed_sign_in(lab):
     unknown = rejected(lab, "with the unknown name tom", "tom", "milk goes in first")
     lab.hint("Raise one and the same error in both cases, and leave the name out of its message.")
     assert (wrong.status, wrong.text) == (unknown.status, unknown.text), (
-        f"a wrong password got {described(wrong)}, but an unknown name got {described(unknown)}, expected the same"
+        f"a wrong password got {wrong.summary}, but an unknown name got {unknown.summary}, expected the same"
     )
     seen = [(sorted(one.headers), one.headers.get("www-authenticate")) for one in (wrong, unknown)]
     assert seen[0] == seen[1], (
@@ -174,7 +174,7 @@ def test_failed_sign_in(lab):
         expect_challenge(lab, wrong, "POST /token with a wrong password")
     lab.hint("Apply the rules for new passwords only at sign-up. At sign-in, a wrong password is just wrong.")
     short = sign_in(lab, "mia", "tea")
-    assert short.text == wrong.text, f"a short, wrong password got {described(short)}, expected {described(wrong)}"
+    assert short.text == wrong.text, f"a short, wrong password got {short.summary}, expected {wrong.summary}"
 
     rejected(lab, "as sam with Mia's password", "sam", PASSWORDS["mia"])
     rejected(lab, "as tom with Mia's password", "tom", PASSWORDS["mia"])
@@ -182,8 +182,8 @@ def test_failed_sign_in(lab):
     for password in DUMMY_PASSWORDS:
         response = sign_in(lab, "tom", password)
         assert (response.status, response.text) == (wrong.status, wrong.text), (
-            f"POST /token with the unknown name tom and the password {password!r} got {described(response)}, "
-            f"expected {described(wrong)}"
+            f"POST /token with the unknown name tom and the password {password!r} got {response.summary}, "
+            f"expected {wrong.summary}"
         )
     if stored := ARGON2ID.search(backup(lab)):
         rejected(lab, "as mia with her hash from the backup", "mia", stored[0])
@@ -198,7 +198,7 @@ def test_failed_sign_in(lab):
     for body in ("", "grant_type=password&username=mia", "grant_type=password&username=mia&password=", "password=tea"):
         response = lab.post(TOKEN, body=body, headers=FORM)
         assert 400 <= response.status < 500, (
-            f"POST /token with the form {body!r} got {described(response)}, expected 4xx"
+            f"POST /token with the form {body!r} got {response.summary}, expected 4xx"
         )
 
 
@@ -263,12 +263,12 @@ def test_required_scopes(lab):
                 lab.hint(f'Give the endpoint `Security(read_token, scopes=["{needed}"])`, and enforce that scope.')
             has = "no `scope` claim" if scope is None else f"the scope {scope!r}"
             assert response.status == 403, (
-                f"{method} {path} with Mia's token, which has {has}, got {described(response)}, expected 403"
+                f"{method} {path} with Mia's token, which has {has}, got {response.summary}, expected 403"
             )
         lab.hint("Verify the token before you look at its scopes. Without a valid token, the status is 401.")
         for what, token in (("no token", None), ("an expired token", signed("mia", scope="", exp=1))):
             response = ask(lab, method, path, token)
-            assert response.status == 401, f"{method} {path} with {what} got {described(response)}, expected 401"
+            assert response.status == 401, f"{method} {path} with {what} got {response.summary}, expected 401"
             expect_challenge(lab, response, f"{method} {path} with {what}")
     lab.hint("Enforce the scope in a dependency, so that the endpoint never runs without it.")
     assert backup(lab) == before, "every request was rejected, and yet the backup has changed, expected no change"
@@ -276,13 +276,13 @@ def test_required_scopes(lab):
     lab.hint("The scope replaces the role. Remove `require_staff`, and look at the `scope` claim alone.")
     response = ask(lab, "GET", "/orders", signed("sam", scope=READ, role="staff"))
     assert response.status == 403, (
-        f"GET /orders with the role staff and only {READ} got {described(response)}, expected 403"
+        f"GET /orders with the role staff and only {READ} got {response.summary}, expected 403"
     )
     lab.hint("Require only the scope in the table, whatever else the token has. Remove `require_staff` as well.")
     for method, path, scope, status in (("GET", "/orders/o-1", f"teas:read {READ} {WRITE}", 200), *ENDPOINTS):
         response = ask(lab, method, path, signed("mia", scope=scope))
         assert response.status == status, (
-            f"{method} {path} with the scope {scope!r} got {described(response)}, expected {status}"
+            f"{method} {path} with the scope {scope!r} got {response.summary}, expected {status}"
         )
 
 
@@ -292,7 +292,7 @@ def test_cors(lab):
     for method, path, _, _ in (*ENDPOINTS, ("POST", "/accounts", None, None)):
         needed = ["authorization", "content-type"] if method == "POST" else ["authorization"]
         response = preflight(lab, SHOP, method, path, needed)
-        what = f"the shop's preflight for {method} {path} got {described(response)}"
+        what = f"the shop's preflight for {method} {path} got {response.summary}"
         if response.status == 400 and "method" in response.text:
             lab.hint("`allow_methods` must list GET, POST and DELETE. By default, only GET is allowed.")
         elif response.status == 400 and "headers" in response.text:
@@ -317,7 +317,7 @@ def test_cors(lab):
     for path, sent in (("/orders/o-1", token), ("/orders/o-1", None), ("/orders", token)):
         response = ask(lab, "GET", path, sent, {"Origin": SHOP})
         assert may_read(response, SHOP), (
-            f"GET {path} from the shop's page got {described(response)}, expected Access-Control-Allow-Origin: {SHOP}"
+            f"GET {path} from the shop's page got {response.summary}, expected Access-Control-Allow-Origin: {SHOP}"
         )
     lab.hint("Allow exactly one origin, in a list: `allow_origins=[settings.SHOP_ORIGIN]`.")
     for origin in ("https://other.example", f"{SHOP}.other.example", "http://shop.example", SHOP[:-1], "null"):
@@ -339,16 +339,16 @@ def test_the_rest_still_works(lab):
     for method in ("GET", "DELETE"):
         response = ask(lab, method, "/orders/o-1", signed("sam", scope=everything))
         assert response.status in (403, 404), (
-            f"Sam sent {method} /orders/o-1 for Mia's order, and got {described(response)}, expected 404"
+            f"Sam sent {method} /orders/o-1 for Mia's order, and got {response.summary}, expected 404"
         )
     lab.hint("Leave `export_backup` and `health` as they were.")
     for what, token in (("no token", None), ("Sam's token", signed("sam", scope=everything))):
         response = ask(lab, "GET", "/backup", token)
         assert response.status in (401, 403), (
-            f"GET /backup with {what} and no key got {described(response)}, expected 403"
+            f"GET /backup with {what} and no key got {response.summary}, expected 403"
         )
     response = lab.get(f"{SERVICE}/health")
-    assert response.status == 200, f"GET /health without a token got {described(response)}, expected 200"
+    assert response.status == 200, f"GET /health without a token got {response.summary}, expected 200"
 
 
 def account(name, password=PASSWORDS["ben"]):
@@ -360,7 +360,7 @@ def sign_up(lab, name, password):
     if response.status != 201:
         lab.hint("Accept 3 to 20 lower-case letters or digits, and any password of 15 to 128 characters. Return 201.")
     assert response.status == 201, (
-        f"POST /accounts for {name} with a password of {len(password)} characters got {described(response)}, "
+        f"POST /accounts for {name} with a password of {len(password)} characters got {response.summary}, "
         "expected 201"
     )
     return response
@@ -397,7 +397,7 @@ def backup(lab):
     response = lab.get(f"{SERVICE}/backup", headers={"X-Backup-Key": BACKUP_KEY})
     if response.status != 200:
         lab.hint("The checks read the accounts through `export_backup`, so it has to keep working.")
-    assert response.status == 200, f"GET /backup with its key got {described(response)}, expected 200"
+    assert response.status == 200, f"GET /backup with its key got {response.summary}, expected 200"
     return response.text
 
 
@@ -422,11 +422,11 @@ def claims_in(lab, response, what):
             'Call `hasher.verify(form.password, account["password_hash"])`, in that order, and return 200. Hashing the '
             "password again would draw a new salt, so the two hashes would never match."
         )
-    assert response.status == 200, f"{what}, and POST /token got {described(response)}, expected 200"
+    assert response.status == 200, f"{what}, and POST /token got {response.summary}, expected 200"
     lab.hint('Return `jwt.encode(claims, settings.TOKEN_KEY, algorithm="HS256")` as `access_token`.')
     content, _, signature = str(fields(response).get("access_token")).rpartition(".")
     assert signature == signature_of(content), (
-        f"{what}, and got {described(response)}, expected an `access_token` that is signed with TOKEN_KEY and HS256"
+        f"{what}, and got {response.summary}, expected an `access_token` that is signed with TOKEN_KEY and HS256"
     )
     return json.loads(base64.urlsafe_b64decode(content.partition(".")[2] + "=="))
 
@@ -439,7 +439,7 @@ def rejected(lab, how, name, password):
         lab.hint("`hasher.verify` returns False if the password is wrong: raise a 401 then. Never alter a password.")
     else:
         lab.hint("Return 401 both for an unknown name and for a wrong password.")
-    assert response.status in (400, 401), f"POST /token {how} got {described(response)}, expected 401"
+    assert response.status in (400, 401), f"POST /token {how} got {response.summary}, expected 401"
     return response
 
 
@@ -500,9 +500,3 @@ def fields(response):
 
 def listed(scopes):
     return " ".join(sorted(scopes)) or "no scope"
-
-
-def described(response):
-    if response.status == 0:
-        return f"no response ({response.error})"
-    return f"{response.status} {response.text[:200]}".rstrip()

@@ -39,16 +39,12 @@ MIA = signed(sub="mia")
 BEN = signed(sub="ben")
 
 
-def described(response):
-    return f"{response.status} {response.text[:120]}".strip() if response.status else f"no response ({response.error})"
-
-
 def expect(response, status, story=""):
     """Returns the response, if it has this status or one of these."""
     __tracebackhide__ = True
     allowed = status if isinstance(status, tuple) else (status,)
     assert response.status in allowed, (
-        f"{story and story + ': '}{response.method} {response.url.removeprefix(API)} got {described(response)}, "
+        f"{story and story + ': '}{response.method} {response.url.removeprefix(API)} got {response.summary}, "
         f"expected {' or '.join(map(str, allowed))}"
     )
     return response

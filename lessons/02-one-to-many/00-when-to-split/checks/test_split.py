@@ -52,7 +52,7 @@ def test_stores_reviews(lab):
         for method, path in [("POST", "/reviews"), *every_route(one, "tray")]:
             response = lab.request(method, REVIEWS + path, json=NEW if method == "POST" else None)
             assert response.is_server_error, (
-                f"the database was unreachable, and {named(response)} got {described(response)}, expected a 5xx"
+                f"the database was unreachable, and {named(response)} got {response.summary}, expected a 5xx"
             )
     lab.hint("Open a new session for each request, so that one failure does not break the requests that follow.")
     lab.get(REVIEWS + one)  # The pool may still hold a dead connection.
@@ -102,7 +102,7 @@ def test_old_reviews(lab):
     def has_finished():
         response = lab.get(f"{REVIEWS}/products/teapot/rating")
         assert parsed(response).get("count") in (0, everything), (
-            f"{JOB} was filling an empty table, and {named(response)} got {described(response)}, "
+            f"{JOB} was filling an empty table, and {named(response)} got {response.summary}, "
             f"expected a `count` of 0 or {everything}: all the reviews or none"
         )
         return lab.events("process.exit", process=JOB)[earlier:]
@@ -154,7 +154,7 @@ def test_one_owner(lab):
     for method, path in [("POST", "/reviews"), *every_route("/reviews/1", "cup")]:
         response = lab.request(method, SHOP + path, json=NEW if method == "POST" else None)
         assert response.status in (404, 405, 410), (
-            f"{named(response)} got {described(response)}, expected 404: the monolith no longer owns the reviews"
+            f"{named(response)} got {response.summary}, expected 404: the monolith no longer owns the reviews"
         )
     for url in (f"{REVIEWS}/reviews?item=cup", f"{REVIEWS}/products/cup/rating", f"{SHOP}/products"):
         lab.get(url)
@@ -190,7 +190,7 @@ def expect_api(lab, base):
     lab.hint("The module inherited an exception handler from shop/main.py. Your service needs the same one.")
     for field, response in rejected:
         assert field in detail(response), (
-            f"{named(response)} got {described(response)}, expected a `detail` string that names `{field}`"
+            f"{named(response)} got {response.summary}, expected a `detail` string that names `{field}`"
         )
 
     lab.hint("List only this item's reviews, with the highest ID first, and at most 20 of them.")
@@ -205,7 +205,7 @@ def expect_api(lab, base):
     for method in ("GET", "DELETE"):
         response = lab.request(method, first)
         expect(response, 404, when="the review had been deleted, and ")
-        assert detail(response), f"{named(response)} got {described(response)}, expected a `detail` string"
+        assert detail(response), f"{named(response)} got {response.summary}, expected a `detail` string"
     expect(lab.get(f"{base}/products/tray/rating"), 200, rating("tray", posted[1:]), "a review had been deleted, and ")
 
 
@@ -260,7 +260,7 @@ def post(lab, base, body, when=""):
     if parsed(response) == {}:
         lab.hint("`commit` expires the review's attributes. Call `session.refresh(review)` before you return it.")
     number = parsed(response).get("id")
-    assert isinstance(number, int), f"{named(response)} got {described(response)}, expected a whole number as `id`"
+    assert isinstance(number, int), f"{named(response)} got {response.summary}, expected a whole number as `id`"
     review = {"id": number, "text": "", **body}
     expect(response, 201, review, when)
     return review
@@ -272,7 +272,7 @@ def delete(lab, base, review):
 
 
 def expect(response, status, body=None, when=""):
-    assert response.status == status, f"{when}{named(response)} got {described(response)}, expected {status}"
+    assert response.status == status, f"{when}{named(response)} got {response.summary}, expected {status}"
     if body is not None:
         assert parsed(response) == body, f"{when}{named(response)}: the body was {response.text}, expected {body}"
 
@@ -292,7 +292,3 @@ def detail(response):
 
 def named(response):
     return f"{response.method} {response.url}"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -65,7 +65,7 @@ def test_connections(lab):
     with lab.fault("latency", latency=100, from_="orders", to="stock"):
         responses = lab.burst(f"{PRODUCTS}/cup", times=10)
     failed = [response for response in responses if not response.ok]
-    assert not failed, f"10 customers came at once, and one of them got {described(failed[0])}, expected 200"
+    assert not failed, f"10 customers came at once, and one of them got {failed[0].summary}, expected 200"
     slowest = max(response.elapsed for response in responses)
     assert slowest <= 0.7, (
         f"stock was far away, 10 customers came at once, and the last one waited {slowest:.1f} s, "
@@ -85,19 +85,19 @@ def test_unknown_item(lab):
                 "`httpx2.HTTPError`, because `except Exception` also catches your own `HTTPException`."
             )
         assert response.status == 404, (
-            f"the shop sells no {item}s, and GET /products/{item} got {described(response)}, expected 404"
+            f"the shop sells no {item}s, and GET /products/{item} got {response.summary}, expected 404"
         )
     lab.hint('In a URL, `?`, `#` and `%` have special meanings. Encode the name with `quote(item, safe="")`.')
     for item in ("teapot?", "teapot#2", "%63up"):
         path = quote(item, safe="")
         response = lab.get(f"{PRODUCTS}/{path}")
         assert response.status == 404, (
-            f"the shop sells no {item!r}, and GET /products/{path} got {described(response)}, expected 404"
+            f"the shop sells no {item!r}, and GET /products/{path} got {response.summary}, expected 404"
         )
     lab.hint("Ask stock on every request. It alone knows what the shop sells, and that can change.")
     with lab.fault("http_abort", httpStatus=404, from_="orders", to="stock"):
         response = lab.get(f"{PRODUCTS}/cup")
-    assert response.status == 404, f"stock returned 404, and GET /products/cup got {described(response)}, expected 404"
+    assert response.status == 404, f"stock returned 404, and GET /products/cup got {response.summary}, expected 404"
     expect_available(lab, "cup", True, "stock was selling cups again, and ")
     expect_no_leak(lab)
 
@@ -117,7 +117,7 @@ def test_stock_has_errors(lab):
             response = lab.get(f"{PRODUCTS}/teapot")
         assert response.is_server_error, (
             f"stock returned 200 with {body or 'a body that was not JSON'}, and GET /products/teapot got "
-            f"{described(response)}, expected a 5xx"
+            f"{response.summary}, expected a 5xx"
         )
     lab.hint(RECOVER)
     expect_available(lab, "teapot", True, "stock had recovered, and ")
@@ -162,7 +162,7 @@ def expect_available(lab, item, available, when):
         lab.hint("The shop sells this item, but has none left. Return a 200 with `available` set to `False`.")
     expected = {"item": item, "available": available}
     good = response.status == 200 and response.json() == expected
-    assert good, f"{when}GET /products/{item} got {described(response)}, expected {expected}"
+    assert good, f"{when}GET /products/{item} got {response.summary}, expected {expected}"
 
 
 def expect_unavailable(lab, when, hint=None, is_silent=False):
@@ -176,7 +176,7 @@ def expect_unavailable(lab, when, hint=None, is_silent=False):
     elif response.status == 500:
         lab.hint("A 500 suggests a bug in orders itself. Here a dependency has failed: catch that, and return a 503.")
     good = response.status in ((502, 503, 504) if is_silent else (502, 503))
-    assert good, f"{when}, and GET /products/teapot got {described(response)}, expected 503"
+    assert good, f"{when}, and GET /products/teapot got {response.summary}, expected 503"
     assert response.elapsed <= 6, (
         f"{when}, and GET /products/teapot took {response.elapsed:.1f} s, expected at most 6 s"
     )
@@ -195,7 +195,3 @@ def stock_returns(lab, status, json=None):
 
 def connections(lab):
     return lab.events("net.established", from_="orders", to="stock")
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -38,7 +38,7 @@ def test_page(lab):
         response = lab.get(f"{PRODUCTS}/{page['item']}")
         if "InvalidStateError" in lab.logs("orders"):
             lab.hint("`result()` fails until the task has finished. Call it after the block, not inside it.")
-        assert is_page(response, page), f"GET {path} got {described(response)}, expected {page}"
+        assert is_page(response, page), f"GET {path} got {response.summary}, expected {page}"
         for department in DEPARTMENTS:
             asked = len(lab.events("http.request", from_="orders", to=department, since=since))
             assert asked == 1, f"for one GET {path}, orders asked {department} {asked} times, expected once"
@@ -72,7 +72,7 @@ def test_at_once(lab):
             response = lab.get(PAGE)
         assert is_page(response, WHOLE), (
             f"{slow} took 0.9 s while another customer was viewing a kettle, and GET /products/teapot got "
-            f"{described(response)}, expected {WHOLE}"
+            f"{response.summary}, expected {WHOLE}"
         )
 
 
@@ -85,7 +85,7 @@ def test_no_reviews(lab):
         with failure:
             response = lab.get(PAGE)
         expected = {**WHOLE, "reviews": []} if failure.to else WHOLE
-        assert is_page(response, expected), f"GET /products/teapot got {described(response)}, expected {expected}"
+        assert is_page(response, expected), f"GET /products/teapot got {response.summary}, expected {expected}"
         expect_in_time(response)
         expect_clean_end(lab, failure, since)
         lab.hint(OPTIONAL)
@@ -94,7 +94,7 @@ def test_no_reviews(lab):
     lab.hint(EVERY_WAY)
     expected = {**WHOLE, "reviews": []}
     assert is_page(response, expected), (
-        f"reviews closed the connection early, and GET /products/teapot got {described(response)}, expected {expected}"
+        f"reviews closed the connection early, and GET /products/teapot got {response.summary}, expected {expected}"
     )
 
 
@@ -109,7 +109,7 @@ def test_no_price(lab):
         if failure.to:
             lab.hint(REQUIRED if response.ok else GROUP if failure.way == "refused" else EVERY_WAY)
             good = response.status in ((502, 503, 504) if failure.way == "silent" else (502, 503))
-            assert good, f"GET /products/teapot got {described(response)}, expected 503"
+            assert good, f"GET /products/teapot got {response.summary}, expected 503"
             expect_in_time(response)
             expect_clean_end(lab, failure, since)
     lab.hint(GROUP)
@@ -139,7 +139,7 @@ def test_nothing_goes_on(lab):
         ):
             response = lab.get(PAGE)
             assert response.status in (502, 503, 504), (
-                f"{broken} returned 500, and GET /products/teapot got {described(response)}, expected 503"
+                f"{broken} returned 500, and GET /products/teapot got {response.summary}, expected 503"
             )
             lab.hint(
                 "Do not wait for the other calls once one has failed. A `TaskGroup` notices a failure in any of its "
@@ -176,7 +176,7 @@ def test_nothing_goes_on(lab):
         lab.get(f"{PRODUCTS}/kettle", timeout=0.05)
         response = lab.get(PAGE)
     assert is_page(response, WHOLE), (
-        f"another customer's page failed, and GET /products/teapot got {described(response)}, expected {WHOLE}"
+        f"another customer's page failed, and GET /products/teapot got {response.summary}, expected {WHOLE}"
     )
 
 
@@ -203,7 +203,7 @@ def expect_clean_end(lab, failure, since):
 
 def expect_unavailable(lab, when):
     response = lab.get(PAGE)
-    assert response.status in (502, 503), f"{when}, and GET /products/teapot got {described(response)}, expected 503"
+    assert response.status in (502, 503), f"{when}, and GET /products/teapot got {response.summary}, expected 503"
 
 
 def cut_short(lab, department):
@@ -222,13 +222,9 @@ def expect_recovery(lab):
     lab.hint("One failure must not affect later pages. Keep the client open, and ask every department every time.")
     response = lab.get(PAGE)
     assert is_page(response, WHOLE), (
-        f"every department had recovered, and GET /products/teapot got {described(response)}, expected {WHOLE}"
+        f"every department had recovered, and GET /products/teapot got {response.summary}, expected {WHOLE}"
     )
 
 
 def is_page(response, page):
     return response.status == 200 and response.json() == page
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

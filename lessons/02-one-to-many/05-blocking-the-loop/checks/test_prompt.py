@@ -62,7 +62,7 @@ def test_answers_as_before(lab):
     lab.hint("Call `find` first in every endpoint, and let its HTTPException through.")
     for method, path in (("GET", ""), ("GET", "/delivery"), ("POST", "/label"), ("POST", "/pickup")):
         missing = lab.request(method, f"{ORDERS}/o-9{path}")
-        assert missing.status == 404, f"{method} /orders/o-9{path} got {described(missing)}, expected 404"
+        assert missing.status == 404, f"{method} /orders/o-9{path} got {missing.summary}, expected 404"
     acted = calls_to_carrier(lab, since) or printed(lab, "o-9")
     assert not acted, "there is no order o-9, but orders called the carrier or printed a label for it, expected neither"
 
@@ -159,7 +159,7 @@ def test_twenty_labels(lab):
     """Twenty labels requested at once are ready within 2 seconds"""
     responses = lab.burst(LABEL, times=20, method="POST")
     failed = next((response for response in responses if response.status != 201), None)
-    assert failed is None, f"twenty labels were requested, and one request got {described(failed)}, expected 201"
+    assert failed is None, f"twenty labels were requested, and one request got {failed.summary}, expected 201"
     slowest = max(response.elapsed for response in responses)
     name_the_call(lab, 0)
     assert slowest <= 2, (
@@ -200,7 +200,7 @@ def test_when_no_thread_is_left(lab):
     lab.hint("Every label must be printed once, however long the queue is. Set no timeout, and turn no request away.")
     responses = lab.burst(f"{ORDERS}/o-2/label", times=100, method="POST", timeout=120)
     failed = next((response for response in responses if response.status != 201), None)
-    assert failed is None, f"a hundred labels were requested, and one request got {described(failed)}, expected 201"
+    assert failed is None, f"a hundred labels were requested, and one request got {failed.summary}, expected 201"
     times = printed(lab, "o-2")
     assert times == 100, f"a hundred labels were requested, and {times} were printed, expected 100"
 
@@ -224,7 +224,7 @@ def expect_patience(lab):
     lab.hint("A slow call is not a failed one. Keep the client open, with its default timeout of 5 s.")
     with lab.fault("http_delay", fixedDelay=4400, **link):
         response = lab.get(DELIVERY)
-    assert response.ok, f"the carrier took 4.7 s, and {named(response)} got {described(response)}, expected 200"
+    assert response.ok, f"the carrier took 4.7 s, and {named(response)} got {response.summary}, expected 200"
 
     lab.hint("The depot may take a long time. Keep polling until it confirms, with no deadline and no limit on polls.")
     # First a few slow responses, and then many quick ones.
@@ -235,7 +235,7 @@ def expect_patience(lab):
         pickup = lab.post(PICKUP, timeout=60)
     expected = {"id": "o-1", "pickup": "confirmed"}
     assert pickup.status == 201 and pickup.json() == expected and pickup.elapsed >= 32, (
-        f"the depot took 33 s to confirm, and {named(pickup)} got {described(pickup)} after {pickup.elapsed:.1f} s, "
+        f"the depot took 33 s to confirm, and {named(pickup)} got {pickup.summary} after {pickup.elapsed:.1f} s, "
         "expected it to wait for the confirmation"
     )
 
@@ -287,7 +287,7 @@ def stays_prompt(lab, since, when):
     responses = lab.load(ORDER, every=0.1, for_=1)
     name_the_call(lab, since)
     failed = next((response for response in responses if response.status != 200), None)
-    assert failed is None, f"while {when}, GET /orders/o-1 got {described(failed)}, expected 200"
+    assert failed is None, f"while {when}, GET /orders/o-1 got {failed.summary}, expected 200"
     slowest = max(response.elapsed for response in responses)
     assert slowest <= PROMPT, (
         f"while {when}, GET /orders/o-1 took {slowest:.2f} s, expected at most {PROMPT} s{blocked_in(lab, since)}"
@@ -325,7 +325,7 @@ def longest(lab, since):
 def expect(lab, response, status, body):
     if response.status == 500:
         lab.hint(MISSING_AWAIT)
-    assert response.status == status, f"{named(response)} got {described(response)}, expected {status}"
+    assert response.status == status, f"{named(response)} got {response.summary}, expected {status}"
     assert response.json() == body, f"{named(response)} returned {response.text[:200]}, expected {body}"
 
 
@@ -333,7 +333,7 @@ def expect_error(lab, method, url, when, calls=1):
     since = lab.now
     response = lab.request(method, url, timeout=11)
     lab.hint("If the carrier fails, so must the request. Keep the default timeout, and do not make up a result.")
-    assert response.is_server_error, f"{when}, and {named(response)} got {described(response)}, expected a 5xx"
+    assert response.is_server_error, f"{when}, and {named(response)} got {response.summary}, expected a 5xx"
     lab.hint("Do not retry a failed call. The carrier may have done the work, and would then send two vans.")
     made = len(calls_to_carrier(lab, since))
     assert made <= calls, f"{when}, and {named(response)} caused {made} calls to the carrier, expected {calls}"
@@ -341,7 +341,3 @@ def expect_error(lab, method, url, when, calls=1):
 
 def named(response):
     return f"{response.method} {response.url.removeprefix('http://orders:8001')}"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -27,11 +27,11 @@ def test_both_copies(lab):
     lab.hint("Concurrent requests cannot share a session. Open one per request: `with Session(...) as session:`.")
     together = lab.burst(f"{ORDERS}/b-1", times=6, method="PUT", json=CUP)
     failed = next((response for response in together if not response.ok), None)
-    assert failed is None, f"six PUTs for one order arrived at once, and one got {described(failed)}, expected 200"
+    assert failed is None, f"six PUTs for one order arrived at once, and one got {failed.summary}, expected 200"
 
     lab.hint("`session.get` returns `None` if there is no such row. Return a 404 in that case, as before.")
     missing = lab.get(f"{ORDERS}/b-9")
-    assert missing.status == 404, f"there is no order b-9, and GET /orders/b-9 got {described(missing)}, expected 404"
+    assert missing.status == 404, f"there is no order b-9, and GET /orders/b-9 got {missing.summary}, expected 404"
     expected = {"detail": "there is no order b-9"}
     assert missing.json() == expected, f"GET /orders/b-9: the body was {missing.text}, expected {expected}"
 
@@ -51,7 +51,7 @@ def test_both_copies(lab):
     lab.hint("Keep `NewOrder` as the type of the body. A model with `table=True` does not validate its fields.")
     for body in ({}, {"item": None}, {"item": 7}):
         bad = lab.put(f"{ORDERS}/b-1", json=body)
-        assert bad.status == 422, f"PUT /orders/b-1 with the body {body} got {described(bad)}, expected 422"
+        assert bad.status == 422, f"PUT /orders/b-1 with the body {body} got {bad.summary}, expected 422"
 
     expect_pool(lab)
     expect_no_blocking(lab)
@@ -88,7 +88,7 @@ def test_restart(lab):
         for method, order in (("PUT", "b-7"), ("GET", "b-2"), ("GET", "b-2"), ("PUT", "b-7")):
             response = lab.request(method, f"{ORDERS}/{order}", json=CUP if method == "PUT" else None)
             assert response.is_server_error, (
-                f"the database was down, and {named(response)} got {described(response)}, expected a 5xx"
+                f"the database was down, and {named(response)} got {response.summary}, expected a 5xx"
             )
     lab.hint("Open a new session for each request, so that one failure does not break the requests that follow.")
     # Each replica may still find a dead connection in its pool.
@@ -98,7 +98,7 @@ def test_restart(lab):
     place(lab, "b-2", "teapot", "the database had recovered, and ")
     lab.hint("A rejected PUT must change nothing. Do not keep the order in memory, or store it later.")
     for response in lab.burst(f"{ORDERS}/b-7", times=2):
-        assert response.status == 404, f"PUT /orders/b-7 had failed, but GET got {described(response)}, expected 404"
+        assert response.status == 404, f"PUT /orders/b-7 had failed, but GET got {response.summary}, expected 404"
     expect_no_leak(lab)
 
 
@@ -108,7 +108,7 @@ def test_next_version(lab):
     """Customers can still order after stock changes its schema"""
     place(lab, "b-3", "teapot")
     migrated = lab.post(f"{STOCK}/next-version")
-    assert migrated.ok, f"POST /next-version got {described(migrated)}, expected 200"
+    assert migrated.ok, f"POST /next-version got {migrated.summary}, expected 200"
     place(lab, "b-4", "teapot", "stock had renamed a column, and ")
     lab.hint("The `stock` database is private to the stock service. Call its API, and keep your orders in ORDERS_DB.")
     visits = [one for one in lab.events("db.connect") if one.client.startswith("orders") and one.database == "stock"]
@@ -122,7 +122,7 @@ def test_sold_out(lab):
     for item in ("kettle", "elephant"):
         refused = lab.put(f"{ORDERS}/b-5", json={"item": item})
         assert refused.status == 409, (
-            f"there is no {item} in the warehouse, and PUT /orders/b-5 got {described(refused)}, expected 409"
+            f"there is no {item} in the warehouse, and PUT /orders/b-5 got {refused.summary}, expected 409"
         )
     # Both replicas have now heard that there are teapots.
     for _ in range(2):
@@ -140,7 +140,7 @@ def test_sold_out(lab):
             if failure.way in ("garbage", "empty"):
                 lab.hint("Without a number in `pieces`, orders cannot know what is left. Do not use a default value.")
                 response = lab.put(f"{ORDERS}/b-5", json=TEAPOT)
-                assert response.is_server_error, f"PUT /orders/b-5 got {described(response)}, expected a 5xx"
+                assert response.is_server_error, f"PUT /orders/b-5 got {response.summary}, expected a 5xx"
             elif isinstance(failure.way, int):
                 lab.hint("Only a 404 means that there is no such item. Return a 503 for any other error status.")
                 expect_unavailable(lab, "stock returned an error")
@@ -158,12 +158,12 @@ def test_sold_out(lab):
     for item in ("teapot?", "teapot#2", "Teapot"):
         refused = lab.put(f"{ORDERS}/b-5", json={"item": item})
         assert refused.status == 409, (
-            f"there is no {item!r} in the warehouse, and PUT /orders/b-5 got {described(refused)}, expected 409"
+            f"there is no {item!r} in the warehouse, and PUT /orders/b-5 got {refused.summary}, expected 409"
         )
 
     lab.hint("An exception does not undo a `commit`. Ask stock first, and store the order only if the item is there.")
     stored = lab.get(f"{ORDERS}/b-5")
-    assert not stored.ok, f"every PUT /orders/b-5 was rejected, but GET got {described(stored)}, expected 404"
+    assert not stored.ok, f"every PUT /orders/b-5 was rejected, but GET got {stored.summary}, expected 404"
     before = lab.get(f"{ORDERS}/b-6")
     changed = lab.put(f"{ORDERS}/b-6", json={"item": "kettle"})
     assert changed.status == 409, f"PUT /orders/b-6 changed the item to a kettle and got {changed.status}, expected 409"
@@ -219,7 +219,7 @@ def expect_harmless_race(lab):
 
 def expect_unavailable(lab, when, order="b-5", body=TEAPOT):
     response = lab.put(f"{ORDERS}/{order}", json=body)
-    assert response.status in (502, 503, 504), f"{when}, and {named(response)} got {described(response)}, expected 503"
+    assert response.status in (502, 503, 504), f"{when}, and {named(response)} got {response.summary}, expected 503"
     assert response.elapsed <= 6, f"{when}, and {named(response)} took {response.elapsed:.1f} s, expected at most 6 s"
 
 
@@ -240,18 +240,14 @@ def place(lab, order, item, when=""):
         lab.hint("The order already exists. `session.merge(...)` updates it, whereas `session.add(...)` fails.")
     elif "UndefinedTable" in logs:
         lab.hint('That table does not exist. Connect to ORDERS_DB, and set `__tablename__ = "orders"`.')
-    assert response.ok, f"{when}PUT /orders/{order} with a {item} got {described(response)}, expected the order"
+    assert response.ok, f"{when}PUT /orders/{order} with a {item} got {response.summary}, expected the order"
 
 
 def expect_order(response, order, item, what):
     expected = {"id": order, "item": item}
     good = response.status == 200 and response.json() == expected
-    assert good, f"{what} got {described(response)}, expected {expected}"
+    assert good, f"{what} got {response.summary}, expected {expected}"
 
 
 def named(response):
     return f"{response.method} {response.url.removeprefix('http://orders:8001')}"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -43,9 +43,9 @@ def test_requests(lab):
         lab.hint("The headers announce a body, but there is none. Forward it too: `content=await request.body()`.")
     elif placed.status == 200:
         lab.hint("Return the service's status too: `response.status_code`. A 201 says that something was created.")
-    assert placed.status == 201, f"Mia sent POST /orders with a kettle, and got {described(placed)}, expected 201"
+    assert placed.status == 201, f"Mia sent POST /orders with a kettle, and got {placed.summary}, expected 201"
     order = placed.json()
-    assert order.get("item") == "kettle", f"Mia ordered a kettle, and got {described(placed)}, expected her new order"
+    assert order.get("item") == "kettle", f"Mia ordered a kettle, and got {placed.summary}, expected her new order"
     expect(lab, "DELETE", f"/orders/{order['id']}", "mia", 204)
 
     # orders rejects all of these, so what counts is what arrives there.
@@ -55,7 +55,7 @@ def test_requests(lab):
         sent = lab.request(method, GATEWAY + path, body=note, headers={"Content-Type": "text/plain", **token("mia")})
         arrived = [event for event in forwarded(lab, "orders", since) if event.method == method]
         lab.hint('Forward all four methods, with any body: `methods=["GET", "POST", "PUT", "DELETE"]`, `content=...`.')
-        assert arrived, f"Mia sent {method} {path} and got {described(sent)}, expected the request to reach orders"
+        assert arrived, f"Mia sent {method} {path} and got {sent.summary}, expected the request to reach orders"
         lab.hint("POST is not the only method with a body. Always forward the bytes of `await request.body()`.")
         assert arrived[0].body.text == note, (
             f"Mia sent {method} with the body {note!r}, and orders got {arrived[0].body.text!r}, expected the same"
@@ -88,7 +88,7 @@ def test_responses(lab):
     missing = ask(lab, "GET", "/orders/o-99", "mia")
     if missing.status > 500 or "HTTPStatusError" in lab.logs("gateway"):
         lab.hint("The service did respond, and the app needs that response, so do not call `raise_for_status()`.")
-    assert missing.status == 404, f"GET /orders/o-99 got {described(missing)}, expected the 404 that orders returned"
+    assert missing.status == 404, f"GET /orders/o-99 got {missing.summary}, expected the 404 that orders returned"
     expected = {"detail": "there is no order o-99"}
     assert missing.json() == expected, f"GET /orders/o-99: the body was {missing.text}, expected {expected}"
     expect(lab, "POST", "/orders", "mia", 422, {"item": "kettle"})
@@ -98,7 +98,7 @@ def test_responses(lab):
     # A gateway may also forward the compressed body as it is.
     is_compressed = products.headers.get("content-encoding") == "gzip"
     whole = products.text.startswith("\x1f") if is_compressed else '"red bowl"' in products.text
-    assert products.status == 200 and whole, f"GET /products got {described(products)}, expected a readable list"
+    assert products.status == 200 and whole, f"GET /products got {products.summary}, expected a readable list"
     expect_type(lab, products, "application/json")
 
     for status in (503, 500, 429, 502, 504):
@@ -106,7 +106,7 @@ def test_responses(lab):
             busy = ask(lab, "GET", "/products", "mia")
         lab.hint("Not every response is JSON. Return `response.content` with the service's status and Content-Type.")
         assert (busy.status, busy.text) == (status, "fault filter abort"), (
-            f"stock returned {status} fault filter abort, and GET /products got {described(busy)}, expected the same"
+            f"stock returned {status} fault filter abort, and GET /products got {busy.summary}, expected the same"
         )
         expect_type(lab, busy, "text/plain")
 
@@ -116,7 +116,7 @@ def test_responses(lab):
         with lab.fault("http_abort", httpStatus=status, json=body, from_="gateway", to="stock"):
             got = ask(lab, "GET", "/products", "mia")
         assert (got.status, got.text) == (status, body), (
-            f"stock returned {status} {body}, and GET /products got {described(got)}, expected the same"
+            f"stock returned {status} {body}, and GET /products got {got.summary}, expected the same"
         )
 
     lab.hint("A redirect is a response like any other. Return it to the app instead of following it.")
@@ -160,7 +160,7 @@ def test_headers(lab):
 
     lab.hint("Remove the hop-by-hop headers first, and add X-Customer afterwards, so that a caller cannot remove it.")
     sly = lab.get(f"{GATEWAY}/orders/o-1", headers={"Connection": "close, X-Customer", **token("mia")})
-    assert sly.status == 200, f"Mia sent Connection: close, X-Customer and got {described(sly)}, expected her order"
+    assert sly.status == 200, f"Mia sent Connection: close, X-Customer and got {sly.summary}, expected her order"
 
     expect_headers(lab, "POST", "/orders", "orders", KETTLE)
     expect_headers(lab, "GET", "/products", "stock")
@@ -192,7 +192,7 @@ def test_who_is_asking(lab):
             elif liar.status == 404:
                 lab.hint("Without a token, leave X-Customer out altogether: an empty name is still a name.")
             assert liar.status == 401, (
-                f"GET {path} with no token and the headers {claim} got {described(liar)}, expected 401"
+                f"GET {path} with no token and the headers {claim} got {liar.summary}, expected 401"
             )
         for what, invalid in (
             ("a made-up token", {"Authorization": "Bearer made-up"}),
@@ -203,16 +203,16 @@ def test_who_is_asking(lab):
             if forged.ok:
                 lab.hint("A token can be present but invalid. Trust only `read_customer`, and always drop the header.")
             assert forged.status == 401, (
-                f"GET {path} with {what} and X-Customer: mia got {described(forged)}, expected 401"
+                f"GET {path} with {what} and X-Customer: mia got {forged.summary}, expected 401"
             )
         ben = lab.get(GATEWAY + path, headers={"X-Customer": "mia", **token("ben")})
         if ben.ok:
             lab.hint("Ben's token is valid, but the name that he sent won. Remove it before you add the token's name.")
         assert ben.status == 404, (
-            f"Ben sent GET {path} with his own token and X-Customer: mia, and got {described(ben)}, expected 404"
+            f"Ben sent GET {path} with his own token and X-Customer: mia, and got {ben.summary}, expected 404"
         )
     liar = lab.delete(f"{GATEWAY}/orders/o-1", headers={"X-Customer": "mia"})
-    assert liar.status == 401, f"DELETE /orders/o-1 with only X-Customer: mia got {described(liar)}, expected 401"
+    assert liar.status == 401, f"DELETE /orders/o-1 with only X-Customer: mia got {liar.summary}, expected 401"
     for method, service in (("POST", "orders"), ("PUT", "orders"), ("GET", "stock")):
         since, path = lab.now, "/orders" if service == "orders" else "/products"
         lab.request(method, GATEWAY + path, headers={"X-Customer": "mia"})
@@ -225,11 +225,11 @@ def test_who_is_asking(lab):
 def test_strangers(lab):
     """Anyone can look at the products, even without a token"""
     product = ask(lab, "GET", "/products/blue%20teapot", None)
-    assert product.status == 200, f"GET /products/blue%20teapot without a token got {described(product)}, expected 200"
+    assert product.status == 200, f"GET /products/blue%20teapot without a token got {product.summary}, expected 200"
     for what, invalid in (("a made-up", {"Authorization": "Bearer made-up"}), ("an expired", token("mia", expires=1))):
         product = lab.get(f"{GATEWAY}/products/blue%20teapot", headers=invalid)
         assert product.status == 200, (
-            f"GET /products/blue%20teapot with {what} token got {described(product)}, expected 200"
+            f"GET /products/blue%20teapot with {what} token got {product.summary}, expected 200"
         )
 
 
@@ -263,7 +263,7 @@ def test_no_response(lab):
     lab.hint("Keep using the same client, with its default timeout of 5 s, and do not close it after an error.")
     with lab.fault("http_delay", fixedDelay=4000, from_="gateway", to="payments"):
         slow = ask(lab, "GET", "/payments/o-1", "mia")
-    assert slow.status == 200, f"payments took 4 s, and GET /payments/o-1 got {described(slow)}, expected 200"
+    assert slow.status == 200, f"payments took 4 s, and GET /payments/o-1 got {slow.summary}, expected 200"
 
     lab.hint("Do not retry. The service may have done the work already, and a second POST places a second order.")
     for what, statuses, fault, parameters in (
@@ -278,7 +278,7 @@ def test_no_response(lab):
         times = len(forwarded(lab, "orders", since))
         assert times <= 1, f"the response to POST /orders {what}, and orders received it {times} times, expected once"
         assert placed.status in statuses and placed.elapsed <= 6, (
-            f"the response to POST /orders {what}, and the app got {described(placed)} after {placed.elapsed:.1f} s, "
+            f"the response to POST /orders {what}, and the app got {placed.summary} after {placed.elapsed:.1f} s, "
             f"expected {statuses[0]} within 6 s"
         )
 
@@ -295,7 +295,7 @@ def expect_failure(lab, when, status):
             "`httpx2.TimeoutException` covers every kind of timeout. It is a subclass of `httpx2.HTTPError`, and "
             "Python uses the first `except` that matches, so put it first."
         )
-    assert response.status == status, f"{when}, and GET /payments/o-1 got {described(response)}, expected {status}"
+    assert response.status == status, f"{when}, and GET /payments/o-1 got {response.summary}, expected {status}"
     assert response.elapsed <= 6, f"{when}, and GET /payments/o-1 took {response.elapsed:.1f} s, expected at most 6 s"
 
 
@@ -305,7 +305,7 @@ def expect_headers(lab, method, path, service, body=None):
     response = ask(lab, method, path, "mia", body)
     upstream = lab.events("http.response", from_="gateway", to=service, since=since)
     lab.hint("First make the checks of requests and responses pass.")
-    assert upstream and response.status, f"{asked} got {described(response)}, expected the response of {service}"
+    assert upstream and response.status, f"{asked} got {response.summary}, expected the response of {service}"
     returned = lab.events("http.response", from_="client", since=since)[-1].headers
     lab.hint("uvicorn adds its own Date and Server to every response, so leave the service's out.")
     for name in ("Date", "Server"):
@@ -340,7 +340,7 @@ def expect(lab, method, path, customer, status, body=None):
     elif response.status == 500 and status == 204:
         lab.hint("A 204 has no body, so there is no JSON to parse. Return `response.content` as it is.")
     assert response.status == status, (
-        f"{customer.title()} sent {method} {path}, and got {described(response)}, expected {status}"
+        f"{customer.title()} sent {method} {path}, and got {response.summary}, expected {status}"
     )
     return response
 
@@ -372,9 +372,3 @@ def token(customer, expires=YEAR_2040, key=KEY):
 
 def encoded(data):
     return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
-
-
-def described(response):
-    if response.status == 0:
-        return f"no response ({response.error})"
-    return f"{response.status} {response.text[:200]}".rstrip()

@@ -121,7 +121,7 @@ def test_new_key(lab):
             late = forge(header, claims | times)
             response = lab.post(PAYMENTS, json={"order_id": "o-3", "amount": 60}, headers=bearer(late))
             assert response.ok, (
-                f"the old key had not been revoked yet, and a token signed with it got {described(response)}, "
+                f"the old key had not been revoked yet, and a token signed with it got {response.summary}, "
                 "expected 200"
             )
     expect_refunds(lab, ["o-1", "o-2", "o-2", "o-3", *["o-2"] * 5])
@@ -226,7 +226,7 @@ def expect_required_claims(lab, when):
         response = ask_for_money(lab, forge(header, without(claims, name)))
         lab.hint(REQUIRE)
         assert response.status == 401, (
-            f"{when}a thief sent a signed token without `{name}`, and got {described(response)}, expected 401"
+            f"{when}a thief sent a signed token without `{name}`, and got {response.summary}, expected 401"
         )
 
 
@@ -278,7 +278,7 @@ def decoded(part):
 
 def rotate(lab, step):
     changed = lab.post(f"{SAFE}/{step}")
-    assert changed.ok, f"POST /{step} got {described(changed)}, expected 200: leave the safe service unchanged"
+    assert changed.ok, f"POST /{step} got {changed.summary}, expected 200: leave the safe service unchanged"
 
 
 def ask_for_money(lab, token):
@@ -287,7 +287,7 @@ def ask_for_money(lab, token):
 
 def expect_refund(lab, order, when):
     response = lab.post(f"{ORDERS}/{order}/refund")
-    assert response.status == 200, f"{when}POST /orders/{order}/refund got {described(response)}, expected 200"
+    assert response.status == 200, f"{when}POST /orders/{order}/refund got {response.summary}, expected 200"
     return response
 
 
@@ -296,10 +296,4 @@ def expect_refused(lab, response, what):
         lab.hint("An invalid token is not a bug in payments. Catch `jwt.InvalidTokenError`, and raise a 401.")
     elif response.ok and ask_for_money(lab, "nonsense").ok:
         lab.hint("payments accepts any string as a token. Try each key, and raise a 401 if none of them works.")
-    assert response.status == 401, f"{what}, and got {described(response)}, expected 401"
-
-
-def described(response):
-    if response.status == 0:
-        return f"no response ({response.error})"
-    return f"{response.status} {response.text[:200]}".rstrip()
+    assert response.status == 401, f"{what}, and got {response.summary}, expected 401"

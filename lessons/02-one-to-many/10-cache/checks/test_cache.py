@@ -58,7 +58,7 @@ def test_expiry(lab):
             hint = SHARE if lab.now < start + 4 else "The entry expired too early. `ex` is in seconds: use 30."
             expect_hits(lab, path, PRICES, f"it had been loaded {lab.now - start:.0f} s before", hint)
     changed = lab.put(CATALOGUE + TEAPOT, json={"price": 25})
-    assert changed.status == 200, f"the catalogue's own PUT got {described(changed)}, expected 200. Undo your changes to it"
+    assert changed.status == 200, f"the catalogue's own PUT got {changed.summary}, expected 200. Undo your changes to it"
     lab.hint("Store each entry with `ex=30`, and do not renew that time on a hit.")
     lab.sleep(max(0, stored + 30.2 - lab.now))
     for path in (TEAPOT, LIST):
@@ -75,7 +75,7 @@ def test_invalidation(lab):
     lab.hint("Return what `catalogue.set_price` returns, and let its exceptions through.")
     set_price(lab, ONE, 35, "nothing was failing")
     unknown = lab.put(ONE + ELEPHANT, json={"price": 5})
-    assert unknown.status == 404, f"PUT {ELEPHANT} got {described(unknown)}, expected 404"
+    assert unknown.status == 404, f"PUT {ELEPHANT} got {unknown.summary}, expected 404"
     lab.hint(BOTH_KEYS)
     prices = {**PRICES, "teapot": 35}
     expect_everywhere(lab, prices, "a PUT to orders-1 had set the teapot's price to 35")
@@ -93,7 +93,7 @@ def test_invalidation(lab):
         with failure:
             response = lab.put(ONE + TEAPOT, json={"price": 40 + failure.number})
         status = 503 if failure.way else 200
-        assert response.status == status, f"PUT {TEAPOT} got {described(response)}, expected {status}"
+        assert response.status == status, f"PUT {TEAPOT} got {response.summary}, expected {status}"
         price = lab.get(CATALOGUE + TEAPOT).json()["price"]
         expect_everywhere(lab, {**PRICES, "teapot": price}, f"a PUT had got {status}, and the catalogue had {price}")
 
@@ -141,7 +141,7 @@ def test_loader_fails(lab):
     lab.hint("Stop waiting after 2 s, and return `await load()`, without the lock.")
     for response in lab.burst(f"{ORDERS}/products/giraffe", times=12):
         assert response.status == 404 and response.elapsed <= 4, (
-            f"12 customers asked for an unknown product at once, and one got {described(response)} after "
+            f"12 customers asked for an unknown product at once, and one got {response.summary} after "
             f"{response.elapsed:.1f} s, expected a 404 within 4 s"
         )
 
@@ -230,7 +230,7 @@ def set_price(lab, replica, price, when):
     response = lab.put(replica + TEAPOT, json={"price": price})
     expected = {"item": "teapot", "price": price}
     assert response.status == 200 and response.json() == expected, (
-        f"{when}, and PUT {TEAPOT} got {described(response)}, expected 200 and {expected}"
+        f"{when}, and PUT {TEAPOT} got {response.summary}, expected 200 and {expected}"
     )
     return response
 
@@ -244,13 +244,13 @@ def expect(lab, replica, path, prices, when):
 def expect_body(response, path, prices, when, where=""):
     products = [{"item": item, "price": price} for item, price in prices.items()]
     expected = products if path == LIST else next(one for one in products if path.endswith(one["item"]))
-    assert response.status == 200, f"{when}, and GET {path}{where} got {described(response)}, expected 200"
+    assert response.status == 200, f"{when}, and GET {path}{where} got {response.summary}, expected 200"
     assert response.json() == expected, f"{when}. For GET {path}{where}, the body was {response.text}, expected {expected}"
 
 
 def expect_status(lab, replica, path, status, when):
     response = lab.get(replica + path)
-    assert response.status == status, f"{when}, and GET {path} got {described(response)}, expected {status}"
+    assert response.status == status, f"{when}, and GET {path} got {response.summary}, expected {status}"
     return response
 
 
@@ -293,7 +293,3 @@ def expect_prompt(lab, response, request, limit):
 
 def name_of(replica):
     return replica.removeprefix("http://").partition(":")[0]
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

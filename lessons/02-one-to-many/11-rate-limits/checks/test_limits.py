@@ -61,7 +61,7 @@ def test_each_partner(lab):
         for key in (None, "tearoom", KEYS["tearoom"] + "0"):
             response = lab.get(ORDERS + path, headers={"X-API-Key": key} if key else None)
             sent = f"the invalid API key {key!r}" if key else "no API key"
-            assert response.status == 401, f"GET {path} with {sent} got {described(response)}, expected 401"
+            assert response.status == 401, f"GET {path} with {sent} got {response.summary}, expected 401"
     lab.hint(COUNT)
     use_up(lab, "bot", 5, "at the start")
     lab.hint("Put the partner's name into the Redis key. Partners can share an IP address, as they do here.")
@@ -230,7 +230,7 @@ def expect(lab, name, path, status, when, replica=ORDERS):
     response = lab.get(replica + path, headers=headers_of(name))
     if status == 429 and response.status == 503:
         lab.hint("Redis was healthy. Catch only `RedisError`, so that your own 429 gets through.")
-    assert response.status == status, f"{when}, and GET {path} got {described(response)}, expected {status}"
+    assert response.status == status, f"{when}, and GET {path} got {response.summary}, expected {status}"
     if status == 200 and path in BODIES:
         assert response.json() == BODIES[path], f"GET {path}: the body was {response.text}, expected {BODIES[path]}"
     return response
@@ -248,7 +248,3 @@ def evict_all(lab):
 
 def headers_of(name):
     return {"X-API-Key": KEYS[name]} if name else None
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -72,7 +72,7 @@ def test_booking(lab):
         responses = lab.burst(f"{SHOP}/orders/o-5/parcel", times=3, method="PUT", json=MIA)
     for response in responses:
         assert response.status == 200 and response.elapsed < 4, (
-            f"Pigeon took 2 s, and one of three simultaneous bookings got {described(response)} after "
+            f"Pigeon took 2 s, and one of three simultaneous bookings got {response.summary} after "
             f"{response.elapsed:.1f} s, expected 200 within 4 s"
         )
 
@@ -100,7 +100,7 @@ def test_errors(lab):
             lab.hint("Read `error.code` in Pigeon's response, raise `Undeliverable`, and let no `except` of yours catch it.")
         text = response.text.lower()
         assert response.status == 422 and word in text and other not in text, (
-            f"booking with {json.dumps(change)} got {described(response)}, expected a 422 that mentions the {word}, "
+            f"booking with {json.dumps(change)} got {response.summary}, expected a 422 that mentions the {word}, "
             f"and not the {other}"
         )
         expect_own_words(lab, response)
@@ -113,7 +113,7 @@ def test_errors(lab):
         with lab.fault("http_abort", httpStatus=status, json=body, **LINK):
             response = put(lab, "o-2")
         assert response.status == 503, (
-            f"Pigeon returned {status} {code}, and the customer got {described(response)}, expected 503"
+            f"Pigeon returned {status} {code}, and the customer got {response.summary}, expected 503"
         )
         expect_printed(lab, status, before)
     for status, what, body in ((502, "in plain text", {}), (500, 'with {"error": "oops"}', {"json": '{"error": "oops"}'})):
@@ -122,7 +122,7 @@ def test_errors(lab):
         with lab.fault("http_abort", httpStatus=status, **body, **LINK):
             response = put(lab, "o-2")
         assert response.status == 503, (
-            f"Pigeon's proxy returned {status} {what}, and the customer got {described(response)}, expected 503"
+            f"Pigeon's proxy returned {status} {what}, and the customer got {response.summary}, expected 503"
         )
         expect_printed(lab, status, before)
 
@@ -130,7 +130,7 @@ def test_errors(lab):
     body = json.dumps({"shipment_id": "PGN-7", "rate": {"amount": "on request", "currency": "EUR"}})
     with lab.fault("http_abort", httpStatus=201, json=body, **LINK):
         response = put(lab, "o-2")
-    assert response.status == 503, f"Pigeon returned {body}, and the customer got {described(response)}, expected 503"
+    assert response.status == 503, f"Pigeon returned {body}, and the customer got {response.summary}, expected 503"
 
     silences = ["refused", "reset", "silent", "lost-response"]
     for failure in lab.every_failure("orders", to=PIGEON, ways=[*silences, 400, 500, 503, "garbage", "empty"]):
@@ -143,7 +143,7 @@ def test_errors(lab):
             response = put(lab, order)
         if failure.number > 0:
             assert response.status == 503 and response.elapsed <= 6, (
-                f"booking got {described(response)} after {response.elapsed:.1f} s, expected 503 within 6 s"
+                f"booking got {response.summary} after {response.elapsed:.1f} s, expected 503 within 6 s"
             )
         lab.hint("A failed booking must not affect the next one. Keep the shared client open.")
         book(lab, order)
@@ -174,7 +174,7 @@ def test_updates(lab):
 
     lab.hint("If `find_parcel` returns `None`, raise a 404, so that Pigeon tries again later.")
     response = post(lab, *signed(lab, "msg_20", event("POD", 17, "PGN-404")))
-    assert response.status == 404, f"a webhook about an unknown parcel got {described(response)}, expected 404"
+    assert response.status == 404, f"a webhook about an unknown parcel got {response.summary}, expected 404"
 
 
 @pytest.mark.points(3)
@@ -198,12 +198,12 @@ def test_signatures(lab):
         ("with a wrong signature and an unfamiliar type", body.replace("shipment.updated", "invoice.created"), {}),
     ):
         response = post(lab, text, {**headers, **change})
-        assert response.status == 401, f"a webhook {what} got {described(response)}, expected 401"
+        assert response.status == 401, f"a webhook {what} got {response.summary}, expected 401"
         expect_history(lab, events, f"a webhook {what} had been rejected")
     lab.hint("Do not put the signature that you expected into the response: the sender could simply use it.")
     response = post(lab, body, {**headers, "webhook-signature": wrong})
     assert headers["webhook-signature"][3:] not in response.text, (
-        f"a wrong signature got {described(response)}, expected a response that does not reveal the right one"
+        f"a wrong signature got {response.summary}, expected a response that does not reveal the right one"
     )
 
     lab.hint(
@@ -222,7 +222,7 @@ def test_signatures(lab):
         response = post(lab, text, changed)
         if response.ok:
             lab.hint("At least one signature must match. A missing or empty header has none, so raise a 401.")
-        assert 400 <= response.status < 500, f"a webhook {what} got {described(response)}, expected a 4xx"
+        assert 400 <= response.status < 500, f"a webhook {what} got {response.summary}, expected a 4xx"
     expect_history(lab, events, "malformed webhooks had been rejected")
 
     lab.hint("A rejected webhook must leave no trace. Remember an ID only after you have verified the webhook.")
@@ -240,12 +240,12 @@ def test_signatures(lab):
         body, headers = signed(lab, f"msg_{hour}", events[-1])
         both = pattern.format(other=wrong, right=headers["webhook-signature"])
         response = post(lab, body, {**headers, "webhook-signature": both})
-        assert response.ok, f"a webhook with two signatures, one of them right, got {described(response)}, expected 204"
+        assert response.ok, f"a webhook with two signatures, one of them right, got {response.summary}, expected 204"
     expect_history(lab, events, "five genuine webhooks had been accepted")
 
     lab.hint("Take the webhook secret from the settings. staging runs the same code with another secret.")
     response = post(lab, *signed(lab, "msg_5", events[0], TEST_SECRET), shop=STAGING)
-    assert response.ok, f"a webhook signed with staging's secret got {described(response)} there, expected 204"
+    assert response.ok, f"a webhook signed with staging's secret got {response.summary} there, expected 204"
     expect_secrets_kept(lab)
 
 
@@ -256,12 +256,12 @@ def test_replays(lab):
     events = [event("PICKED_UP", 10), event("HUB_SCAN", 11)]
     for one, age, what in zip(events, (290, -290), ("signed 290 s ago", "dated 290 s ahead")):
         response = post(lab, *signed(lab, f"msg_{age}", one, age=age))
-        assert response.ok, f"a genuine webhook {what} got {described(response)}, expected 204"
+        assert response.ok, f"a genuine webhook {what} got {response.summary}, expected 204"
     for age, what in ((310, "signed 310 s ago"), (86_400, "signed a day ago"), (-310, "dated 310 s ahead")):
         if age < 0:
             lab.hint("A timestamp in the future would stay valid for longer. Limit both directions, with `abs`.")
         response = post(lab, *signed(lab, f"msg_{age}", event("POD", 12), age=age))
-        assert response.status == 401, f"a webhook {what} got {described(response)}, expected 401"
+        assert response.status == 401, f"a webhook {what} got {response.summary}, expected 401"
         expect_history(lab, events, f"a webhook {what} had been rejected")
 
 
@@ -278,7 +278,7 @@ def test_repeats(lab):
     events.append(event("NOT_HOME", 12))
     body, headers = signed(lab, "msg_2", events[2])
     for response in lab.burst(f"{SHOP}/webhooks/pigeon", times=3, method="POST", body=body, headers=as_json(headers)):
-        assert response.ok, f"one of three simultaneous copies of a webhook got {described(response)}, expected 204"
+        assert response.ok, f"one of three simultaneous copies of a webhook got {response.summary}, expected 204"
     expect_history(lab, events, "three copies of the third event had arrived at once")
 
     lab.hint("Recognise a repeat by its `webhook-id`. Two different events can look alike.")
@@ -316,7 +316,7 @@ def test_any_order(lab):
     lab.wait_ready("orders")
     lab.hint("If `find_parcel` returns `None`, raise a 404, so that Pigeon tries again later.")
     response = post(lab, *signed(lab, "msg_early", early))
-    assert response.status == 404, f"a webhook that overtook its booking got {described(response)}, expected 404"
+    assert response.status == 404, f"a webhook that overtook its booking got {response.summary}, expected 404"
     lab.hint(BOOK)
     book(lab, "o-2")
     lab.hint("Remember an ID only once the event has been applied. Otherwise, the retry is mistaken for a repeat.")
@@ -331,14 +331,14 @@ def put(lab, order, new=MIA, shop=SHOP):
 def book(lab, order, new=MIA, shop=SHOP):
     response = put(lab, order, new, shop)
     assert response.status == 200, (
-        f"PUT /orders/{order}/parcel with {json.dumps(new)} got {described(response)}, expected 200"
+        f"PUT /orders/{order}/parcel with {json.dumps(new)} got {response.summary}, expected 200"
     )
     return response.json()
 
 
 def track(lab, order="o-1"):
     response = lab.get(f"{SHOP}/orders/{order}/parcel")
-    assert response.status == 200, f"GET /orders/{order}/parcel got {described(response)}, expected 200"
+    assert response.status == 200, f"GET /orders/{order}/parcel got {response.summary}, expected 200"
     return response.json()
 
 
@@ -354,7 +354,7 @@ def signed(lab, message_id, content, secret=LIVE_SECRET, age=0):
     """Return the body and headers of a webhook, dated by the clock of orders."""
     body = content if isinstance(content, str) else json.dumps(content, separators=(",", ":"))
     clock = lab.get(f"{SHOP}/orders/o-1/parcel")
-    assert clock.status == 200, f"GET /orders/o-1/parcel got {described(clock)}, expected 200"
+    assert clock.status == 200, f"GET /orders/o-1/parcel got {clock.summary}, expected 200"
     sent_at = int(parsedate_to_datetime(clock.headers["date"]).timestamp()) - age
     mac = hmac.digest(secret, f"{message_id}.{sent_at}.{body}".encode(), "sha256")
     signature = f"v1,{base64.b64encode(mac).decode()}"
@@ -375,7 +375,7 @@ def post(lab, body, headers, shop=SHOP):
 def accept(lab, message_id, content, what=None):
     body, headers = signed(lab, message_id, content)
     response = post(lab, body, headers)
-    assert response.ok, f"a genuine webhook {what or f'with {body}'} got {described(response)}, expected 204"
+    assert response.ok, f"a genuine webhook {what or f'with {body}'} got {response.summary}, expected 204"
 
 
 def expect_history(lab, events, when, order="o-1"):
@@ -400,7 +400,7 @@ def expect_own_words(lab, response):
     lab.hint("Write the message yourself. Pigeon's codes and messages must not reach the customer.")
     for word in PIGEONS_WORDS:
         assert word not in response.text, (
-            f"the customer got {described(response)}, expected a message of your own, without Pigeon's {word}"
+            f"the customer got {response.summary}, expected a message of your own, without Pigeon's {word}"
         )
 
 
@@ -414,7 +414,3 @@ def expect_secrets_kept(lab):
 
 def told(history):
     return "[" + ", ".join(f"{status} at {time.isoformat()[11:]}" for time, status in history) + "]"
-
-
-def described(response):
-    return f"{response.status} {response.text[:120]}".strip() if response.status else f"no response ({response.error})"

@@ -240,7 +240,7 @@ def rpc(lab, method, fields, code="OK", when=""):
     response = lab.post(f"{CONSOLE}/{method}", json=fields)
     if response.status != 200:
         lab.hint("Declare the method and its fields in protos/stock.proto, with the names and types in the text.")
-    assert response.status == 200, f"the console could not call {method} with {fields}: it got {described(response)}"
+    assert response.status == 200, f"the console could not call {method} with {fields}: it got {response.summary}"
     result = response.json()
     if result["code"] == "UNIMPLEMENTED":
         lab.hint("Give the class `Stock` a method with exactly the name of the rpc.")
@@ -279,7 +279,7 @@ def put(lab, order_id, order):
 
 
 def expect(response, status, fields=None, when=""):
-    assert response.status == status, f"{when}{named(response)} got {described(response)}, expected {status}"
+    assert response.status == status, f"{when}{named(response)} got {response.summary}, expected {status}"
     if fields is not None:
         assert fields.items() <= parsed(response).items(), (
             f"{when}{named(response)}: the body was {response.text}, expected {fields} in it"
@@ -296,7 +296,3 @@ def parsed(response):
 
 def named(response):
     return f"{response.method} {response.url}"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

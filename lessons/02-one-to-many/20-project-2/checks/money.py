@@ -1,6 +1,6 @@
 """What the payment provider has seen, and which of the learner's services make up the selling side."""
 
-from audience import API, CARD, MIA, PRICE, described, listed, services_of
+from audience import API, CARD, MIA, PRICE, listed, services_of
 
 PAYMENTS = "http://payments:9001"
 DECLINED = "tok_declined"
@@ -28,7 +28,7 @@ def expect_status(lab, name, status, story, within=SOON):
 
     if not lab.wait(has_it, within=within, every=0.5):
         last = seen[-1]
-        found = f"was {last.json().get('status')!r}" if last.ok else f"could not be read: {described(last)}"
+        found = f"was {last.json().get('status')!r}" if last.ok else f"could not be read: {last.summary}"
         when = f"after {within:.0f} s " if within else ""
         raise AssertionError(f"{story}; {when}the order {found}, expected {status!r}")
 

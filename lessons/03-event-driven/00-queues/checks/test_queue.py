@@ -131,7 +131,7 @@ def test_mail_service_fails(lab):
     for number in range(20):
         response = place(lab, f"c-{number}")
         assert response.status == 201, (
-            f"some emails had failed earlier; now order {number + 1} of 20 got {described(response)}, expected 201"
+            f"some emails had failed earlier; now order {number + 1} of 20 got {response.summary}, expected 201"
         )
 
 
@@ -161,7 +161,7 @@ def test_too_many(lab):
     responses = rush(lab)
     accepted = sum(response.status == 201 for response in responses)
     for response in responses:
-        assert response.status in (201, 503), f"{RUSH}, and one got {described(response)}, expected 201 or 503"
+        assert response.status in (201, 503), f"{RUSH}, and one got {response.summary}, expected 201 or 503"
     rejected = [response for response in responses if response.status == 503]
     lab.hint(ROOM)
     longest = max(response.elapsed for response in responses)
@@ -181,7 +181,7 @@ def test_too_many(lab):
     assert stored(lab) == accepted, f"{RUSH}; {accepted} got a 201, but {stored(lab)} orders were stored"
     lab.hint(FREED)
     response = place(lab, "later")
-    assert response.status == 201, f"25 s after the rush, POST /orders got {described(response)}, expected 201"
+    assert response.status == 201, f"25 s after the rush, POST /orders got {response.summary}, expected 201"
 
 
 @pytest.mark.points(4)
@@ -279,13 +279,9 @@ def listed(names):
 
 
 def expect_placed(response):
-    assert response.status == 201, f"POST /orders got {described(response)}, expected 201"
+    assert response.status == 201, f"POST /orders got {response.summary}, expected 201"
 
 
 def expect_placed_at_once(response):
     expect_placed(response)
     assert response.elapsed < 0.2, f"POST /orders took {response.elapsed:.1f} s, expected less than 0.2 s"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

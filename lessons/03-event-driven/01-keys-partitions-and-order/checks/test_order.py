@@ -183,7 +183,7 @@ def place(lab, count, first=0):
 
 
 def expect_stored(response):
-    assert response.status == 201, f"{response.method} {response.url} got {described(response)}, expected 201"
+    assert response.status == 201, f"{response.method} {response.url} got {response.summary}, expected 201"
 
 
 def wait_for_board(lab, orders, quiet=4):
@@ -227,7 +227,3 @@ def why(lab, order, told):
 
 def listed(words):
     return ", ".join(words) or "nothing"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

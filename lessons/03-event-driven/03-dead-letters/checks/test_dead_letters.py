@@ -217,7 +217,7 @@ def test_counts_on(lab):
 def test_replay(lab):
     """A replay gives each dead letter four new attempts"""
     response = lab.post(REPLAY, timeout=2)
-    assert response.status == 200, f"with no dead letters, POST /dead/replay got {described(response)}, expected 200"
+    assert response.status == 200, f"with no dead letters, POST /dead/replay got {response.summary}, expected 200"
     for n in (1, 2):
         mood(lab, n, status=503)
         publish(lab, n)
@@ -227,7 +227,7 @@ def test_replay(lab):
     mood(lab, 2, status=503, times=3)
     since, started = len(attempts(lab, None)), lab.now
     response = lab.post(REPLAY)
-    assert response.status == 200, f"POST /dead/replay got {described(response)}, expected 200"
+    assert response.status == 200, f"POST /dead/replay got {response.summary}, expected 200"
     lab.sleep(10)
     if len(attempts(lab, None)) > since:
         lab.hint(FRESH)
@@ -261,7 +261,7 @@ def test_replay(lab):
     assert again <= 12, seen
     lab.hint("The replay does not need to understand the messages. Publish each body as it is, even if it is not JSON.")
     assert response.status == 200, (
-        f"one of 13 dead letters was not JSON, and POST /dead/replay got {described(response)}, expected 200"
+        f"one of 13 dead letters was not JSON, and POST /dead/replay got {response.summary}, expected 200"
     )
     lab.hint("`POST /dead/replay` moves every message in `mails.dead`, however many there are.")
     assert again == 12, seen
@@ -360,7 +360,7 @@ def test_broker_restarts(lab):
     mood(lab, 2, times=0)
     response = lab.post(REPLAY)
     assert response.status == 200, (
-        f"RabbitMQ restarted, and 15 s later POST /dead/replay got {described(response)}, expected 200"
+        f"RabbitMQ restarted, and 15 s later POST /dead/replay got {response.summary}, expected 200"
     )
     lab.sleep(1)
     publish(lab, 3)
@@ -383,7 +383,7 @@ def publish(lab, n):
 def mood(lab, n, **settings):
     """Tell post how to respond to emails for this customer."""
     response = lab.put(f"{POST}/mood", json={"to": mail(n)["to"], **settings})
-    assert response.status == 200, f"PUT /mood got {described(response)}: another team owns post, so leave it unchanged"
+    assert response.status == 200, f"PUT /mood got {response.summary}: another team owns post, so leave it unchanged"
 
 
 def restart(lab, service):
@@ -462,7 +462,3 @@ def expect_settled(lab):
     lab.hint(UNSETTLED)
     left = lab.lag("rabbitmq", "mails")
     assert left == 0, f"every message has been handled, but {left} are still unacknowledged in mails, expected none"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

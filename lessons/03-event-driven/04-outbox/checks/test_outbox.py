@@ -89,7 +89,7 @@ def test_refuses(lab):
     """A rejected order leaves no event behind"""
     expect_placed(place(lab, "o-1", "teapot"))
     again = place(lab, "o-1", "cup")
-    assert again.status == 409, f"o-1 already existed, and a second PUT got {described(again)}, expected 409"
+    assert again.status == 409, f"o-1 already existed, and a second PUT got {again.summary}, expected 409"
     lab.sleep(7)
     found = [parcel["item"] for parcel in parcels(lab)]
     assert found == ["teapot"], (
@@ -98,7 +98,7 @@ def test_refuses(lab):
     )
     lab.hint("A known ID gets a 409 and changes nothing, even after its event has left the outbox.")
     again = place(lab, "o-1", "teapot")
-    assert again.status == 409, f"the PUT of o-1 was repeated 7 s later, and got {described(again)}, expected 409"
+    assert again.status == 409, f"the PUT of o-1 was repeated 7 s later, and got {again.summary}, expected 409"
     found = [order["item"] for order in lab.get(ORDERS).json()["orders"]]
     assert found == ["teapot"], f"o-1 was a teapot, and after two rejected PUTs, orders has {found}, expected a teapot"
     responses = lab.burst(f"{ORDERS}/o-2", times=3, method="PUT", json={"item": "cup"})
@@ -252,13 +252,13 @@ def place(lab, order, item="teapot", timeout=10):
 
 
 def expect_placed(response):
-    assert response.status == 201, f"{response.method} {response.url} got {described(response)}, expected 201"
+    assert response.status == 201, f"{response.method} {response.url} got {response.summary}, expected 201"
 
 
 def expect_placed_at_once(lab, order, when):
     response = place(lab, order, timeout=2)
     assert response.status == 201 and response.elapsed <= 0.5, (
-        f"{when}, and PUT /orders/{order} got {described(response)} after {response.elapsed:.1f} s, "
+        f"{when}, and PUT /orders/{order} got {response.summary} after {response.elapsed:.1f} s, "
         "expected 201 within 0.5 s"
     )
 
@@ -278,7 +278,3 @@ def packed(lab, order):
 
 def contents(pairs):
     return ", ".join(f"{order} ({item})" for order, item in pairs) or "nothing"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

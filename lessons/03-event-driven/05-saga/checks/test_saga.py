@@ -65,7 +65,7 @@ def test_delivered(lab):
         response = place(lab, "o-1", BERLIN)
         at_once = books(lab)
         lab.sleep(5)
-    assert response.ok, f"every service accepted the order, and PUT /orders/o-1 got {described(response)}, expected 200"
+    assert response.ok, f"every service accepted the order, and PUT /orders/o-1 got {response.summary}, expected 200"
     assert books(lab) == (45, 1, 1), (
         f"a teapot was ordered; afterwards {in_words(books(lab))}, expected €45 paid, 1 item taken and 1 parcel sent"
     )
@@ -110,7 +110,7 @@ def test_refused(lab):
         assert books(lab) == NOTHING, f"{why}, and afterwards {in_words(books(lab))}, expected none of it"
         lab.hint("Tell the customer that the order was refused: raise a 409 once everything has been undone.")
         assert response.status in (409, 202), (
-            f"{why}, and PUT /orders/{order_id} got {described(response)}, expected 409"
+            f"{why}, and PUT /orders/{order_id} got {response.summary}, expected 409"
         )
         lab.hint(TOO_EARLY)
         assert response.status == 202 or at_once == NOTHING, (
@@ -290,7 +290,7 @@ def test_repeated(lab):
         response = place(lab, "o-1", BERLIN)
         found = books(lab)
         assert response.status == 202 or (response.status == 200 and found == (45, 1, 1)), (
-            f"PUT /orders/o-1 was repeated while the first was running, and got {described(response)} when "
+            f"PUT /orders/o-1 was repeated while the first was running, and got {response.summary} when "
             f"{in_words(found)}, expected 202, or 200 once the order is done"
         )
         lab.sleep(5)
@@ -298,7 +298,7 @@ def test_repeated(lab):
         response = place(lab, "o-2", ISLAND)
     assert response.status in (409, 202), (
         "there was no ferry, and PUT /orders/o-2 was repeated while the first was running: it got "
-        f"{described(response)}, expected 409 or 202"
+        f"{response.summary}, expected 409 or 202"
     )
     lab.sleep(10)
     storm(lab, False)
@@ -307,7 +307,7 @@ def test_repeated(lab):
             response = place(lab, order_id, order)
             assert response.status == status, (
                 f"{order_id} was {'done' if status == 200 else 'cancelled'}, and the same PUT{when} got "
-                f"{described(response)}, expected {status}"
+                f"{response.summary}, expected {status}"
             )
         lab.sleep(3)
         assert books(lab) == (45, 1, 1), (
@@ -328,7 +328,7 @@ def test_repeated(lab):
     lab.hint(f"An order that is `cancelling` has not been undone yet. {REPEAT}")
     assert response.status != 200 and (refunded or response.status != 409), (
         "there was no ferry, and PUT /orders/o-3 was repeated while payments was down, before the refund: it got "
-        f"{described(response)}, expected it to wait, or to get 202"
+        f"{response.summary}, expected it to wait, or to get 202"
     )
 
 
@@ -377,7 +377,3 @@ def in_words(found):
 
 def counted(number, what):
     return f"{number} {what} was" if number == 1 else f"{number} {what}s were"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -166,7 +166,7 @@ def test_next_year(lab):
 def place(lab, items):
     """Place an order, and return its ID."""
     response = lab.post(ORDERS, json={"items": items})
-    assert response.status == 201, f"POST /orders got {described(response)}, expected 201"
+    assert response.status == 201, f"POST /orders got {response.summary}, expected 201"
     body = response.json()
     assert isinstance(body, dict) and "order" in body and body.get("items") == items, (
         f"POST /orders returned {response.text[:200]}, expected `order` and `items`, as before"
@@ -202,7 +202,7 @@ def invoiced(lab, order):
 
 def sold(lab):
     response = lab.get("http://sales:8004/sold")
-    assert response.status == 200, f"GET /sold got {described(response)}, expected 200"
+    assert response.status == 200, f"GET /sold got {response.summary}, expected 200"
     return Counter(response.json())
 
 
@@ -242,7 +242,3 @@ def counted(pieces):
 
 def listed(items):
     return ", ".join(map(str, items)) or "nothing"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

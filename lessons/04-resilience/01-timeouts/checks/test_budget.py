@@ -18,14 +18,14 @@ def test_passes_the_payment_on(lab):
     """When payments is healthy, each order includes its own payment"""
     expect_full(lab.get(ORDER), "payments was healthy")
     cup = lab.get(f"{ORDERS}/o-2")
-    seen = f"payments says that o-2 is open, and GET /orders/o-2 got {described(cup)}"
+    seen = f"payments says that o-2 is open, and GET /orders/o-2 got {cup.summary}"
     lab.hint("A 200 from payments only means that it knows the order. The payment status is in the body, as `status`.")
     assert cup.ok and cup.json().get("payment") == "open", f'{seen}, expected "payment": "open"'
     lab.hint("A response is degraded only when the payment is unknown. An open payment is known, so it is not.")
     assert cup.json().get("degraded") is False, f'{seen}, expected "degraded": false'
     nothing = lab.get(f"{ORDERS}/o-9")
     lab.hint(NOT_FOUND)
-    assert nothing.status == 404, f"there is no order o-9, and GET /orders/o-9 got {described(nothing)}, expected 404"
+    assert nothing.status == 404, f"there is no order o-9, and GET /orders/o-9 got {nothing.summary}, expected 404"
 
 
 @pytest.mark.points(3)
@@ -77,7 +77,7 @@ def test_payments_is_gone(lab):
     expect_degraded(lab, "payments had crashed")
     nothing = lab.get(f"{ORDERS}/o-9")
     lab.hint(NOT_FOUND)
-    assert nothing.status == 404, f"payments had crashed, and GET /orders/o-9 got {described(nothing)}, expected 404"
+    assert nothing.status == 404, f"payments had crashed, and GET /orders/o-9 got {nothing.summary}, expected 404"
 
 
 @pytest.mark.points(2)
@@ -108,7 +108,7 @@ def test_payments_answers_503(lab):
             cup = lab.get(f"{ORDERS}/o-2")
         when = f"payments returned {status}"
         lab.hint("A 503 is only one of many error statuses. `response.raise_for_status()` covers every 4xx and 5xx.")
-        assert cup.status == 200, f"{when}, and GET /orders/o-2 got {described(cup)}, expected 200 with a degraded body"
+        assert cup.status == 200, f"{when}, and GET /orders/o-2 got {cup.summary}, expected 200 with a degraded body"
         if "cup" not in cup.text:
             lab.hint("A degraded response shows the order that the caller asked for. Take it from `ORDERS`.")
         elif "open" in cup.text:
@@ -211,12 +211,12 @@ def test_twenty_at_once(lab):
 def set_ledger(lab, pause):
     response = lab.put(LEDGER, json={"pause": pause})
     assert response.status == 200, (
-        f"PUT /ledger got {described(response)}: leave payments/main.py unchanged, another team owns it"
+        f"PUT /ledger got {response.summary}: leave payments/main.py unchanged, another team owns it"
     )
 
 
 def expect_full(response, when):
-    assert response.status == 200, f"{when}, and GET /orders/o-1 got {described(response)}, expected 200"
+    assert response.status == 200, f"{when}, and GET /orders/o-1 got {response.summary}, expected 200"
     assert response.json() == FULL, f"{when}, and the body was {response.text}, expected {FULL}"
     in_budget(response, when)
 
@@ -232,7 +232,7 @@ def expect_degraded(lab, when):
 
 def is_degraded(response, when):
     assert response.status == 200, (
-        f"{when}, and GET /orders/o-1 got {described(response)}, expected 200 with a degraded body"
+        f"{when}, and GET /orders/o-1 got {response.summary}, expected 200 with a degraded body"
     )
     assert response.json() == DEGRADED, f"{when}, and the body was {response.text}, expected {DEGRADED}"
 
@@ -277,7 +277,3 @@ def stuck(lab, since):
     opened = {e.conn for e in lab.events(kind="net.established", from_="orders", to="payments", since=since)}
     closed = {e.conn for kind in ("net.close", "net.reset") for e in lab.events(kind=kind, since=since)}
     return len(opened - closed)
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

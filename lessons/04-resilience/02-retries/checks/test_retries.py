@@ -46,7 +46,7 @@ def test_asks_once(lab):
     """When payments is healthy, orders calls it only once"""
     expect_paid(lab, 1, "payments was healthy")
     cup = lab.get(f"{ORDERS}/o-2")
-    assert cup.status == 200, f"payments was healthy, and GET /orders/o-2 got {described(cup)}, expected 200"
+    assert cup.status == 200, f"payments was healthy, and GET /orders/o-2 got {cup.summary}, expected 200"
     assert cup.json()["payment"] == "open", f"payments says that o-2 is open, but GET /orders/o-2 returned {cup.text}"
     expect_status(lab.post(PAY), 201, "payments was healthy")
     sent = len(requests(lab))
@@ -92,7 +92,7 @@ def test_charges_once(lab):
         if times == 2:
             when = f"{order_id} was paid for a second time, and the response was late again"
         assert response.status == 201, (
-            f"{when}, and POST /orders/{order_id}/payment got {described(response)}, expected 201"
+            f"{when}, and POST /orders/{order_id}/payment got {response.summary}, expected 201"
         )
         made = len(charges(lab, order_id))
         assert made == times, f"{when}. The number of charges for {order_id} was then {made}, expected {times}"
@@ -144,7 +144,7 @@ def test_a_no_is_a_no(lab):
         since = lab.now
         declined = lab.post(f"{ORDERS}/o-3/payment")
         expect_attempts(lab, since, expected, f"{when} with a 402")
-        assert declined.status == 402, f"{when}, and POST /orders/o-3/payment got {described(declined)}, expected 402"
+        assert declined.status == 402, f"{when}, and POST /orders/o-3/payment got {declined.summary}, expected 402"
     for status in (400, 401, 403, 404, 410, 422):
         mood(lab, status=status)
         since = lab.now
@@ -475,7 +475,7 @@ def mood(lab, **settings):
     """Tells payments how to behave from now on."""
     response = lab.put(f"{PAYMENTS}/mood", json=settings)
     assert response.status == 200 and settings.items() <= response.json().items(), (
-        f"PUT /mood got {described(response)}: reset payments/main.py, another team owns it"
+        f"PUT /mood got {response.summary}: reset payments/main.py, another team owns it"
     )
 
 
@@ -514,13 +514,13 @@ def expect_attempts(lab, since, expected, when):
 
 def expect_status(response, status, when):
     assert response.status == status, (
-        f"{when}, and POST /orders/o-2/payment got {described(response)}, expected {status}"
+        f"{when}, and POST /orders/o-2/payment got {response.summary}, expected {status}"
     )
 
 
 def expect_degraded(response, when):
     assert response.status == 200 and response.json()["degraded"] is True and "unknown" in response.text, (
-        f"{when}, and GET /orders/o-1 got {described(response)}, expected a degraded 200"
+        f"{when}, and GET /orders/o-1 got {response.summary}, expected a degraded 200"
     )
 
 
@@ -528,14 +528,10 @@ def expect_paid(lab, attempts, when):
     since = lab.now
     response = lab.get(ORDER)
     assert response.status == 200 and response.json()["payment"] == "paid", (
-        f"{when}, and GET /orders/o-1 got {described(response)}, expected 200 with the payment"
+        f"{when}, and GET /orders/o-1 got {response.summary}, expected 200 with the payment"
     )
     expect_attempts(lab, since, attempts, when)
     assert response.elapsed <= BUDGET, (
         f"{when}, and GET /orders/o-1 took {response.elapsed:.2f} s, expected at most 2 s"
     )
     return response
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

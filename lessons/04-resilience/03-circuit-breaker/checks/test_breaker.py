@@ -43,11 +43,11 @@ def test_closed(lab):
     expect_paid(lab, "payments was healthy")
     declined = lab.post(f"{ORDERS}/o-3/payment")
     assert declined.status == 402, (
-        f"payments declined the card, and POST /orders/o-3/payment got {described(declined)}, expected 402"
+        f"payments declined the card, and POST /orders/o-3/payment got {declined.summary}, expected 402"
     )
     charged = lab.post(PAY)
     assert charged.status == 201, (
-        f"payments was healthy, and POST /orders/o-2/payment got {described(charged)}, expected 201"
+        f"payments was healthy, and POST /orders/o-2/payment got {charged.summary}, expected 201"
     )
     mood(lab, status=503, times=2)
     lab.hint("Two failures do not open the breaker, so the call should carry on with its retries.")
@@ -57,7 +57,7 @@ def test_closed(lab):
     charged = lab.post(PAY)
     made = len(lab.get(f"{PAYMENTS}/charges").json()["charges"]) - 1
     assert charged.status == 201 and made == 1, (
-        f"the response to a charge was late, and POST /orders/o-2/payment got {described(charged)} after {made} "
+        f"the response to a charge was late, and POST /orders/o-2/payment got {charged.summary} after {made} "
         "charges, expected 201 after one"
     )
     lab.burst(ORDER, times=6)
@@ -262,7 +262,7 @@ def test_refuses_at_once(lab):
         told.append((now, retry_after(lab, paid, "the breaker was open")))
     lab.hint(NO_TRIAL + " A rejected call must not postpone the trial.")
     assert paid.status == 201, (
-        f"payments had recovered, and POST /orders/o-2/payment got {described(paid)}, expected 201 after 5 s"
+        f"payments had recovered, and POST /orders/o-2/payment got {paid.summary}, expected 201 after 5 s"
     )
     lab.hint("Retry-After is the number of seconds until the trial. Round up, so that nobody comes back too early.")
     last_rejected = told[-1][0]
@@ -422,7 +422,7 @@ def test_one_for_each(lab):
     )
     lab.hint("When the breaker rejects a call, return None from `ask`, as after any other failure.")
     assert delivery.status == 200 and delivery.json()["degraded"] is True, (
-        f"the carrier's breaker was open, and GET /orders/o-1/delivery got {described(delivery)}, expected a "
+        f"the carrier's breaker was open, and GET /orders/o-1/delivery got {delivery.summary}, expected a "
         "degraded 200"
     )
     mood(lab)
@@ -440,7 +440,7 @@ def test_a_bad_card_as_trial(lab):
     lab.sleep(OPEN_FOR + 1)
     declined = lab.post(f"{ORDERS}/o-3/payment")
     assert declined.status == 402, (
-        f"payments declined the card in the trial call, and POST /orders/o-3/payment got {described(declined)}, "
+        f"payments declined the card in the trial call, and POST /orders/o-3/payment got {declined.summary}, "
         "expected 402"
     )
     expect_closed(lab, "the trial had got a 402, so payments was back")
@@ -489,7 +489,7 @@ def mood(lab, **settings):
     """Tells payments how to behave from now on."""
     response = lab.put(f"{PAYMENTS}/mood", json=settings)
     assert response.status == 200, (
-        f"PUT /mood got {described(response)}: leave payments/main.py unchanged, another team owns it"
+        f"PUT /mood got {response.summary}: leave payments/main.py unchanged, another team owns it"
     )
 
 
@@ -501,7 +501,7 @@ def requests(lab, since, to="payments"):
 def retry_after(lab, response, when):
     """Returns the seconds in the Retry-After header of a payment that must have got a 503."""
     lab.hint(HEADER)
-    assert response.status == 503, f"{when}, and POST /orders/o-2/payment got {described(response)}, expected 503"
+    assert response.status == 503, f"{when}, and POST /orders/o-2/payment got {response.summary}, expected 503"
     wait = response.headers.get("retry-after", "")
     seen = f"Retry-After: {wait}" if wait else "no Retry-After"
     assert wait.isdecimal() and 1 <= int(wait) <= OPEN_FOR, (
@@ -519,7 +519,7 @@ def expect_rejected(lab, when):
     if shown.status != 200:
         lab.hint("An order can be shown without its payment. Return a degraded 200, as after any other failed call.")
     assert shown.status == 200 and shown.json()["degraded"] is True, (
-        f"{when}, and GET /orders/o-1 got {described(shown)}, expected a degraded 200"
+        f"{when}, and GET /orders/o-1 got {shown.summary}, expected a degraded 200"
     )
 
 
@@ -529,7 +529,7 @@ def is_paid(response):
 
 def expect_paid(lab, when):
     shown = lab.get(ORDER)
-    assert is_paid(shown), f"{when}, and GET /orders/o-1 got {described(shown)}, expected the payment"
+    assert is_paid(shown), f"{when}, and GET /orders/o-1 got {shown.summary}, expected the payment"
 
 
 def expect_closed(lab, when):
@@ -543,12 +543,8 @@ def expect_closed(lab, when):
 def expect_parcel(lab, when):
     delivery = lab.get(DELIVERY)
     assert delivery.status == 200 and delivery.json()["parcel"] == "on its way", (
-        f"{when}, and GET /orders/o-1/delivery got {described(delivery)}, expected the parcel to be on its way"
+        f"{when}, and GET /orders/o-1/delivery got {delivery.summary}, expected the parcel to be on its way"
     )
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"
 
 
 def counted(number):

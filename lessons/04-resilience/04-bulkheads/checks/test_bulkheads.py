@@ -26,10 +26,10 @@ LEAK = "A failed call kept its slot. Release it in a `finally` block, which runs
 def test_healthy(lab):
     """When all services are healthy, orders passes on what they say"""
     shown = lab.get(ORDER)
-    assert is_complete(shown), f"payments was healthy, and GET /orders/o-1 got {described(shown)}, expected the payment"
+    assert is_complete(shown), f"payments was healthy, and GET /orders/o-1 got {shown.summary}, expected the payment"
     delivery = lab.get(DELIVERY)
     assert is_complete(delivery), (
-        f"the carrier was healthy, and GET /orders/o-1/delivery got {described(delivery)}, expected the parcel"
+        f"the carrier was healthy, and GET /orders/o-1/delivery got {delivery.summary}, expected the parcel"
     )
 
 
@@ -97,7 +97,7 @@ def test_refuses_when_full(lab):
         lab.hint("Without a slot, `ask` must return None, as after any other failed call. The endpoint does the rest.")
         for response in rejected:
             assert is_failure(response, url), (
-                f"{when}. One of the thirty without a slot got {described(response)}, expected {failure_of(url)}"
+                f"{when}. One of the thirty without a slot got {response.summary}, expected {failure_of(url)}"
             )
         complete = sum(map(is_complete, served))
         lab.hint(
@@ -162,12 +162,12 @@ def test_gives_places_back(lab):
         # A body that is not JSON raises an exception that `ask` does not handle. It must only release the slot.
         if failure.way not in (None, "garbage"):
             assert is_failure(response, url), (
-                f"GET {path_of(url)} got {described(response)}, expected {failure_of(url)}"
+                f"GET {path_of(url)} got {response.summary}, expected {failure_of(url)}"
             )
     for url in NEEDS.values():
         unknown = lab.get(url.replace("o-1", "o-9"))
         assert unknown.status == 404, (
-            f"there is no order o-9, and a request for it got {described(unknown)}, expected 404"
+            f"there is no order o-9, and a request for it got {unknown.summary}, expected 404"
         )
     lab.hint(LEAK + " Keep the call's timeout at 2 s.")
     for service, url in NEEDS.items():
@@ -190,7 +190,7 @@ def test_shows_what_it_knows(lab):
         responses = lab.burst(ORDER, times=40)
     for response in responses:
         assert response.status == 200, (
-            f"payments took 1.5 s, forty callers requested an order, and one got {described(response)}, expected 200"
+            f"payments took 1.5 s, forty callers requested an order, and one got {response.summary}, expected 200"
         )
 
 
@@ -224,7 +224,7 @@ def expect_prompt(responses, when, what):
     wrong = [response for response in responses if not is_complete(response)]
     assert not wrong, (
         f"{when}: {len(wrong)} of {len(responses)} {what} then failed or were degraded, such as "
-        f"{described(wrong[0])}, expected none"
+        f"{wrong[0].summary}, expected none"
     )
 
 
@@ -249,7 +249,3 @@ def path_of(url):
 
 def named(service):
     return "the carrier" if service == "carrier" else service
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -39,15 +39,15 @@ def test_quiet(lab):
     """In a quiet shop, everybody is served"""
     paid = lab.post(PAYMENT)
     assert paid.status == 201 and paid.json()["payment"] == "paid", (
-        f"the shop was quiet, and POST /orders/o-1/payment got {described(paid)}, expected 201"
+        f"the shop was quiet, and POST /orders/o-1/payment got {paid.summary}, expected 201"
     )
     unknown = lab.post(f"{ORDERS}/orders/o-99/payment")
     assert unknown.status == 404, (
-        f"the shop was quiet, and POST /orders/o-99/payment got {described(unknown)}, expected 404"
+        f"the shop was quiet, and POST /orders/o-99/payment got {unknown.summary}, expected 404"
     )
     similar = lab.get(SIMILAR)
     assert similar.status == 200 and similar.json()["similar"] == ["teapot", "kettle"], (
-        f"the shop was quiet, and GET /products/cup/similar got {described(similar)}, expected the teapot and the "
+        f"the shop was quiet, and GET /products/cup/similar got {similar.summary}, expected the teapot and the "
         "kettle"
     )
 
@@ -104,7 +104,7 @@ def test_a_short_burst(lab):
 def test_payments_first(lab):
     """Recommendations are shed before any payment is"""
     response = lab.post("http://customers:8002/rush", json={"payments": 40, "recommendations": 60, "seconds": 3})
-    assert response.status == 200, f"POST /rush got {described(response)}: leave customers/main.py unchanged"
+    assert response.status == 200, f"POST /rush got {response.summary}: leave customers/main.py unchanged"
     payments = response.json()["payments"]
     served, sent = payments["in time"], sum(payments.values())
     assert served >= 0.95 * sent, (
@@ -157,7 +157,7 @@ def test_health(lab):
     lab.burst(PAYMENT, times=100, method="POST", timeout=0.01)
     health = lab.get(HEALTH)
     assert health.status == 200 and health.elapsed <= 0.05, (
-        f"a hundred customers had just paid at once, and GET /health got {described(health)} after "
+        f"a hundred customers had just paid at once, and GET /health got {health.summary} after "
         f"{health.elapsed:.2f} s, expected an immediate 200"
     )
 
@@ -173,7 +173,7 @@ def test_after_the_rush(lab):
         if not payment.ok:
             lab.hint(LEFT)
         assert in_time(payment), (
-            f"a second after a rush, one of ten payments got {described(payment)} after {payment.elapsed:.2f} s, "
+            f"a second after a rush, one of ten payments got {payment.summary} after {payment.elapsed:.2f} s, "
             f"expected 201 within {PATIENCE} s"
         )
 
@@ -190,12 +190,12 @@ def test_counts_down(lab):
     assert served == 15, f"{when}. Then fifteen customers paid at once, and {served} were served in time, expected all"
     similar = lab.get(SIMILAR)
     assert is_recommendation(similar), (
-        f"{when}, and GET /products/cup/similar then got {described(similar)}, expected 200"
+        f"{when}, and GET /products/cup/similar then got {similar.summary}, expected 200"
     )
     damaged = lab.post(f"{ORDERS}/orders/o-13/payment")
     lab.hint("The query failed, so nothing was paid. Let the exception through, or return a 5xx.")
     assert damaged.status >= 500, (
-        f"the database raised an exception, and POST /orders/o-13/payment got {described(damaged)}, expected a 5xx"
+        f"the database raised an exception, and POST /orders/o-13/payment got {damaged.summary}, expected a 5xx"
     )
 
 
@@ -218,7 +218,7 @@ def expect_prompt(lab, responses, when):
 def expect_rejections(lab, responses, when):
     for response in responses:
         lab.hint("Even a degraded recommendation needs a list in `similar`." if response.status == 200 else CRASHED)
-        assert response.status in (503, 429), f"{when}, and one caller got {described(response)}, expected 503"
+        assert response.status in (503, 429), f"{when}, and one caller got {response.summary}, expected 503"
         wait = response.headers.get("retry-after", "")
         seen = f"Retry-After: {wait}" if wait else "no Retry-After"
         lab.hint('Tell callers when to come back, in whole seconds: pass `headers={"Retry-After": "2"}`.')
@@ -229,7 +229,7 @@ def queries(lab):
     """Returns the number of queries that the database has completed."""
     health = lab.get(HEALTH)
     assert health.ok and "queries" in health.json(), (
-        f"GET /health got {described(health)}, expected the number of queries, as in the starter"
+        f"GET /health got {health.summary}, expected the number of queries, as in the starter"
     )
     return health.json()["queries"]
 
@@ -240,7 +240,3 @@ def is_recommendation(response):
 
 def in_time(response):
     return response.ok and response.elapsed <= PATIENCE
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -120,9 +120,9 @@ def test_orders_is_fixed(lab):
     expect_order(lab.get(ORDER), FULL, "payments was healthy again")
     cup, unknown = lab.get(f"{ORDERS}/o-2"), lab.get(f"{ORDERS}/o-9")
     assert cup.ok and cup.json()["payment"] == "open", (
-        f"o-2 is still open, and GET /orders/o-2 got {described(cup)}, expected that status"
+        f"o-2 is still open, and GET /orders/o-2 got {cup.summary}, expected that status"
     )
-    assert unknown.status == 404, f"there is no order o-9, and GET /orders/o-9 got {described(unknown)}, expected 404"
+    assert unknown.status == 404, f"there is no order o-9, and GET /orders/o-9 got {unknown.summary}, expected 404"
     with lab.fault("http_delay", fixedDelay=650, to="payments"):
         response = lab.get(ORDER)
     lab.hint(
@@ -149,7 +149,7 @@ def test_orders_is_fixed(lab):
 
 
 def expect_order(response, expected, when):
-    assert response.status == 200, f"{when}, and GET /orders/o-1 got {described(response)}, expected 200"
+    assert response.status == 200, f"{when}, and GET /orders/o-1 got {response.summary}, expected 200"
     assert response.elapsed <= BUDGET, (
         f"{when}, and GET /orders/o-1 took {response.elapsed:.3f} s, expected at most 1 s"
     )
@@ -194,7 +194,3 @@ def still_active(lab):
 
 def where(scope):
     return f"{getattr(scope, 'from_', 'everything')} to {getattr(scope, 'to', 'everything')}"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -49,13 +49,13 @@ def test_quiet(lab):
     """Customers see the payment status that payments reports, and no other"""
     response = lab.get(ORDER)
     assert served(response), (
-        f"payments was healthy, and GET /orders/o-1 got {described(response)}, expected the order with its payment"
+        f"payments was healthy, and GET /orders/o-1 got {response.summary}, expected the order with its payment"
     )
     cup, unknown = lab.get(f"{ORDERS}/o-2"), lab.get(f"{ORDERS}/o-9")
     assert cup.ok and cup.json()["payment"] == "open", (
-        f"o-2 is still open, and GET /orders/o-2 got {described(cup)}, expected that status"
+        f"o-2 is still open, and GET /orders/o-2 got {cup.summary}, expected that status"
     )
-    assert unknown.status == 404, f"there is no order o-9, and GET /orders/o-9 got {described(unknown)}, expected 404"
+    assert unknown.status == 404, f"there is no order o-9, and GET /orders/o-9 got {unknown.summary}, expected 404"
     lab.hint(
         "When payments does not supply a status, return None from `ask`, so that the caller gets a 503. Do not "
         "cache or guess the status, and keep catching `httpx2.HTTPError`."
@@ -65,7 +65,7 @@ def test_quiet(lab):
         with failure:
             responses = [lab.get(ORDER) for _ in range(2)]
         for response in responses if failure.way else []:
-            assert admits_failure(response), f"GET /orders/o-1 got {described(response)}, expected 503"
+            assert admits_failure(response), f"GET /orders/o-1 got {response.summary}, expected 503"
 
 
 @pytest.mark.points(4)
@@ -101,7 +101,7 @@ def test_another_trigger(lab):
     )
     for response in responses:
         assert served(response) or (admits_failure(response) and response.elapsed <= PATIENCE), (
-            f"payments hung for 8 s, and a customer got {described(response)} after {response.elapsed:.1f} s, "
+            f"payments hung for 8 s, and a customer got {response.summary} after {response.elapsed:.1f} s, "
             "expected the order or a 503 within 3 s"
         )
     expect_no_status(lab, responses[:16], "payments was hanging")
@@ -122,7 +122,7 @@ def test_single_failures(lab):
         response, single = fail_once(lab, status)
         assert served(response) or not single, (
             f"in round {number} of 8, payments served ten requests and returned {status} to the next. GET "
-            f"/orders/o-1 got {described(response)}, expected the order after a retry"
+            f"/orders/o-1 got {response.summary}, expected the order after a retry"
         )
     lab.arm("hang", to="payments", duration=3000)
     # Another check deals with a service that does not recover at all.
@@ -131,7 +131,7 @@ def test_single_failures(lab):
         lab.hint(DEBT)
         assert served(response) or not single, (
             "after an outage, payments served sixteen requests and returned 503 to the next. GET /orders/o-1 got "
-            f"{described(response)}, expected the order after a retry"
+            f"{response.summary}, expected the order after a retry"
         )
 
 
@@ -185,7 +185,7 @@ def expect_no_status(lab, responses, when):
     lab.hint("Whenever `ask` gives up, even without calling payments, return None. Do not cache or guess the status.")
     for response in responses:
         assert admits_failure(response) and response.elapsed <= PATIENCE, (
-            f"{when}, and a customer got {described(response)} after {response.elapsed:.1f} s, expected a 503 "
+            f"{when}, and a customer got {response.summary} after {response.elapsed:.1f} s, expected a 503 "
             "within 3 s"
         )
 
@@ -196,7 +196,3 @@ def served(response):
 
 def admits_failure(response):
     return response.status == 503 or (response.status == 200 and response.json()["payment"] == "unknown")
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

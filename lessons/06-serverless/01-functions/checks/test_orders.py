@@ -57,7 +57,7 @@ def test_stores_an_order(lab):
         response = store(lab, url, item)
         lab.hint(EVENT if "Hello" in response.text else SHAPE)
         assert read(response) == order_at(url, item), (
-            f"PUT {path(url)} got {said(response)}, expected {json.dumps(order_at(url, item), ensure_ascii=False)}"
+            f"PUT {path(url)} got {response.summary}, expected {json.dumps(order_at(url, item), ensure_ascii=False)}"
         )
         response = lab.get(url)
         lab.hint(GONE if response.status == 404 else SHAPE)
@@ -71,19 +71,19 @@ def test_stores_an_order(lab):
 def test_errors(lab):
     """Bad requests still get the right errors"""
     response = lab.get(f"{ORDERS}/b-99")
-    assert response.status == 404, f"GET /orders/b-99 got {said(response)}, expected 404, because there is no such order"
+    assert response.status == 404, f"GET /orders/b-99 got {response.summary}, expected 404, because there is no such order"
     for body in ('{"item": 3}', '{"item": null}', '{"item": ["cup"]}', "{}", "[]", '"item"', '{"item": "cup"', ""):
         response = lab.put(TEAPOT, body=body, headers={"Content-Type": "application/json"})
-        assert response.status == 422, f"PUT /orders/b-1 with the body `{body}` got {said(response)}, expected 422"
+        assert response.status == 422, f"PUT /orders/b-1 with the body `{body}` got {response.summary}, expected 422"
     for method, url in (("POST", TEAPOT), ("PUT", f"{HOST}/parcels/b-1")):
         response = lab.request(method, url, json={"item": "cup"})
-        assert 400 <= response.status < 500, f"{method} {path(url)} got {said(response)}, expected 404 or 405"
+        assert 400 <= response.status < 500, f"{method} {path(url)} got {response.summary}, expected 404 or 405"
     response = lab.get(TEAPOT)
-    assert response.status == 404, f"every attempt to store b-1 was rejected, and GET /orders/b-1 got {said(response)}, expected 404"
+    assert response.status == 404, f"every attempt to store b-1 was rejected, and GET /orders/b-1 got {response.summary}, expected 404"
     response = lab.put(TEAPOT, json={"item": "cup", "id": "b-99", "note": "urgent"})
     lab.hint(SHAPE)
     assert read(response) == order_at(TEAPOT, "cup"), (
-        f"PUT /orders/b-1 with further fields in its body got {said(response)}, expected them to be ignored"
+        f"PUT /orders/b-1 with further fields in its body got {response.summary}, expected them to be ignored"
     )
     lab.hint(ERRORS)
     for method, url, item in (
@@ -99,12 +99,12 @@ def test_errors(lab):
     ):
         response = lab.request(method, url, json=item and {"item": item})
         sent = f" with the item {item!r}" if item else ""
-        assert 400 <= response.status < 500, f"{method} {path(url)}{sent} got {said(response)}, expected a 4xx"
+        assert 400 <= response.status < 500, f"{method} {path(url)}{sent} got {response.summary}, expected a 4xx"
     expect(lab.get(TEAPOT), "cup", "a cup was ordered, every attempt to change the order was rejected")
     response = lab.get(f"{ORDERS}/b-99")
     lab.hint(SHAPE)
     assert response.status == 404, (
-        f'after PUT /orders/b-1 with "id": "b-99" in its body, GET /orders/b-99 got {said(response)}, expected 404'
+        f'after PUT /orders/b-1 with "id": "b-99" in its body, GET /orders/b-99 got {response.summary}, expected 404'
     )
 
 
@@ -130,7 +130,7 @@ def test_changes(lab):
     # Every environment has written "cup" when one of them writes "kettle". Another one then has to write "cup" again.
     for response in lab.burst(TEAPOT, method="PUT", json={"item": "cup"}, times=3):
         lab.hint(SHAPE)
-        assert response.status == 200, f"three requests stored b-1 at once, and one got {said(response)}, expected 200"
+        assert response.status == 200, f"three requests stored b-1 at once, and one got {response.summary}, expected 200"
     store(lab, TEAPOT, "kettle")
     occupy(lab, TEAPOT)
     store(lab, TEAPOT, "cup")
@@ -188,7 +188,7 @@ def test_table_fails(lab):
             continue
         lab.hint(HIDDEN)
         for response in (*reads, write):
-            assert response.status >= 500, f"{response.method} {path(url)} got {said(response)}, expected a 5xx"
+            assert response.status >= 500, f"{response.method} {path(url)} got {response.summary}, expected a 5xx"
         for response in lab.burst(url, times=times):
             expect(response, "kettle", f"changing the order from a kettle to a cup got {write.status}")
         store(lab, url, "cup")
@@ -224,7 +224,7 @@ def test_connects_once(lab):
 def store(lab, url, item):
     response = lab.put(url, json={"item": item})
     lab.hint(EVENT if response.status == 502 else SHAPE)
-    assert response.status == 200, f'PUT {path(url)} with {{"item": "{item}"}} got {said(response)}, expected 200'
+    assert response.status == 200, f'PUT {path(url)} with {{"item": "{item}"}} got {response.summary}, expected 200'
     return response
 
 
@@ -236,7 +236,7 @@ def occupy(lab, url, **request):
 def expect(response, item, when):
     order = order_at(response.url, item)
     assert response.status == 200 and read(response) == order, (
-        f"{when}, and GET {path(response.url)} got {said(response)}, expected 200 with {json.dumps(order, ensure_ascii=False)}"
+        f"{when}, and GET {path(response.url)} got {response.summary}, expected 200 with {json.dumps(order, ensure_ascii=False)}"
     )
 
 
@@ -260,7 +260,3 @@ def read(response):
 
 def path(url):
     return url.removeprefix(HOST)
-
-
-def said(response):
-    return f"{response.status} {response.text[:120]}".strip() if response.status else f"no response ({response.error})"

@@ -57,7 +57,7 @@ def test_still_works(lab):
     for postcode, zones in ((0, 2), (115, 2), (116, 1), (10115, 1), (20114, 1), (20115, 2), (80331, ZONES), (99999, 9)):
         response = lab.get(f"{SHOP}/delivery/{postcode}")
         expected = {"postcode": postcode, "cents": 150 * zones}
-        assert read(response) == expected, f"GET /delivery/{postcode} got {said(response)}, expected {json.dumps(expected)}"
+        assert read(response) == expected, f"GET /delivery/{postcode} got {response.summary}, expected {json.dumps(expected)}"
     for method, path, body, status in (
         ("GET", "/delivery/100000", None, 422),
         ("GET", "/delivery/-1", None, 422),
@@ -72,7 +72,7 @@ def test_still_works(lab):
     ):
         response = lab.request(method, SHOP + path, json=body)
         sent = f" with {json.dumps(body)}" if body else ""
-        assert response.status == status, f"{method} {path}{sent} got {said(response)}, expected {status}"
+        assert response.status == status, f"{method} {path}{sent} got {response.summary}, expected {status}"
     # Two environments see this order before it exists, and before and after it changes.
     url = f"{SHOP}/orders/b-2"
     lab.burst(url, times=2)
@@ -80,14 +80,14 @@ def test_still_works(lab):
         expected = {"id": "b-2", "item": item}
         for response in (succeed(lab, "PUT", url, {"item": item}), *lab.burst(url, times=2)):
             assert read(response) == expected, (
-                f"b-2 was stored with the item {item!r}, and {response.method} /orders/b-2 got {said(response)}, "
+                f"b-2 was stored with the item {item!r}, and {response.method} /orders/b-2 got {response.summary}, "
                 f"expected {json.dumps(expected, ensure_ascii=False)}"
             )
     set_price(lab, 12_175)
     lab.sleep(HOUR)
     response = lab.get(TEAPOT)
     assert read(response) == {"id": "b-1", "item": "teapot"}, (
-        f"a teapot was ordered an hour ago, and GET /orders/b-1 got {said(response)}, expected 200 with the order"
+        f"a teapot was ordered an hour ago, and GET /orders/b-1 got {response.summary}, expected 200 with the order"
     )
     expect_price(lab.get(MUNICH), 12_175, "an hour ago")
 
@@ -107,7 +107,7 @@ def test_rush(lab):
     rush = lab.burst(TEAPOT, method="PUT", json={"item": "teapot"}, times=6)
     for response in rush:
         lab.hint(REFUSED if response.status == 429 else SAME)
-        assert response.status == 200, f"six customers ordered at the same time, and one got {said(response)}, expected 200"
+        assert response.status == 200, f"six customers ordered at the same time, and one got {response.summary}, expected 200"
     times = sorted(response.elapsed for response in rush)
     lab.hint(ONE_WARM if times[0] <= COLD else why_slow(lab))
     assert times[-1] <= COLD, (
@@ -221,7 +221,7 @@ def test_cost(lab):
 def succeed(lab, method, url, body):
     response = lab.request(method, url, json=body)
     lab.hint(SAME)
-    assert response.status == 200, f"{method} {url.removeprefix(SHOP)} got {said(response)}, expected 200"
+    assert response.status == 200, f"{method} {url.removeprefix(SHOP)} got {response.summary}, expected 200"
     return response
 
 
@@ -231,19 +231,19 @@ def order(lab):
 
 def set_price(lab, cents):
     response = succeed(lab, "PUT", f"{SHOP}/delivery", {"cents": cents})
-    assert read(response) == {"cents": cents}, f'PUT /delivery got {said(response)}, expected {{"cents": {cents}}}'
+    assert read(response) == {"cents": cents}, f'PUT /delivery got {response.summary}, expected {{"cents": {cents}}}'
 
 
 def expect_error(lab, method, url, body, when):
     # boto3 retries for about 25 s. If DynamoDB hangs, it waits until the function times out.
     response = lab.request(method, url, json=body, timeout=1000)
     lab.hint(GUESSED)
-    assert response.status >= 500, f"{when}, and {method} {url.removeprefix(SHOP)} got {said(response)}, expected a 5xx"
+    assert response.status >= 500, f"{when}, and {method} {url.removeprefix(SHOP)} got {response.summary}, expected a 5xx"
 
 
 def expect_price(response, cents, when):
     assert read(response).get("cents") == cents * ZONES, (
-        f"the price per zone changed to {cents} cents {when}, and GET /delivery/80331 got {said(response)}, "
+        f"the price per zone changed to {cents} cents {when}, and GET /delivery/80331 got {response.summary}, "
         f"expected {cents * ZONES} cents for {ZONES} zones"
     )
 
@@ -275,7 +275,3 @@ def read(response):
     except ValueError:
         return {}
     return body if isinstance(body, dict) else {}
-
-
-def said(response):
-    return f"{response.status} {response.text[:120]}".strip() if response.status else f"no response ({response.error})"

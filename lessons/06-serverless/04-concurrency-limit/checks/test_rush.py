@@ -91,7 +91,7 @@ def test_one_order(lab):
         responses.append(response := lab.post(ORDERS, json={"item": item, **extra}))
         expect_accepted(lab, [response], f"a customer ordered a {item}")
         lab.hint(ONCE)
-        assert order_in(response)[1] == item, f"a customer ordered a {item}, and got {said(response)}, expected the order with that item"
+        assert order_in(response)[1] == item, f"a customer ordered a {item}, and got {response.summary}, expected the order with that item"
         expect_packed(lab, responses, f"a customer ordered a {item}", PROMISE, LOST)
 
 
@@ -117,7 +117,7 @@ def test_customers_do_not_wait(lab):
     lab.hint(ACCEPTED)
     for response in responses:
         # After a second, the order may really have been packed.
-        assert response.status == 202 or response.elapsed >= 1, f"{RUSH}, and one of them got {said(response)} before the order was packed, expected 202"
+        assert response.status == 202 or response.elapsed >= 1, f"{RUSH}, and one of them got {response.summary} before the order was packed, expected 202"
     lab.sleep(PROMISE)
     expect_some_work(lab, responses)
 
@@ -154,7 +154,7 @@ def test_clerks(lab):
     expect_some_work(lab, responses)
     lab.hint(OPEN)
     for response in lab.burst("http://warehouse:7000/", times=3):
-        assert response.status == 200, f"a minute after the rush, three clerks connected to the warehouse, and one got {said(response)}, expected 200"
+        assert response.status == 200, f"a minute after the rush, three clerks connected to the warehouse, and one got {response.summary}, expected 200"
 
 
 @pytest.mark.points(2)
@@ -172,7 +172,7 @@ def test_bad_orders(lab):
     expect_accepted(lab, [lab.post(ORDERS, json=CUP)], "a customer then ordered a cup")
     response = lab.post(ORDERS, json={"item": " "})
     lab.hint("Don't trim the item, even to validate it. Every string other than the empty one is a valid item.")
-    assert response.status != 422, f'POST /orders with the body {{"item": " "}} got {said(response)}, expected 202'
+    assert response.status != 422, f'POST /orders with the body {{"item": " "}} got {response.summary}, expected 202'
 
 
 @pytest.mark.points(2)
@@ -262,16 +262,16 @@ def expect_accepted(lab, responses, when):
             if not crashed(lab) and response.status != 429:
                 expect_no_error(lab, "packing", when)
             lab.hint(CRASHED if crashed(lab) else THROTTLED if lab.events("function.throttled") else REJECTED)
-            pytest.fail(f"{when}, and POST /orders got {said(response)}, expected 202")
+            pytest.fail(f"{when}, and POST /orders got {response.summary}, expected 202")
 
 
 def expect_refusal(response, status, what):
-    assert response.status == status, f"{what} got {said(response)}, expected {status}"
+    assert response.status == status, f"{what} got {response.summary}, expected {status}"
     try:
         detail = json.loads(response.text)["detail"]
     except (ValueError, LookupError, TypeError):
         detail = None
-    assert detail, f"{what} got {said(response)}, expected a JSON object with a `detail`"
+    assert detail, f"{what} got {response.summary}, expected a JSON object with a `detail`"
 
 
 def expect_some_work(lab, responses):
@@ -304,7 +304,7 @@ def expect_packed(lab, responses, when, seconds, hint, shows_errors=True):
 def order_in(response):
     """Returns the ID and the item of the order in a response."""
     order = response.json()
-    assert isinstance(order, dict) and {"id", "item"} <= order.keys(), f"POST /orders got {said(response)}, expected the order with its `id` and `item`"
+    assert isinstance(order, dict) and {"id", "item"} <= order.keys(), f"POST /orders got {response.summary}, expected the order with its `id` and `item`"
     return str(order["id"]), order["item"]
 
 
@@ -326,7 +326,3 @@ def waiting(lab):
 
 def crashed(lab):
     return bool(lab.events("process.exit", process="warehouse"))
-
-
-def said(response):
-    return f"{response.status} {response.text[:120]}".strip() if response.status else f"no response ({response.error})"

@@ -184,12 +184,12 @@ def test_search_bill(lab):
     lab.hint(UNCHANGED)
     lab.burst(f"{SEARCH}?text=tea", times=6)
     response = lab.get(f"{SEARCH}?text=u")
-    assert response.ok and response.json() == ["cup", "milk jug"], f'GET /search?text=u got {said(response)}, expected ["cup", "milk jug"]'
+    assert response.ok and response.json() == ["cup", "milk jug"], f'GET /search?text=u got {response.summary}, expected ["cup", "milk jug"]'
     assert response.elapsed >= 0.2, f"a new search took only {response.elapsed:.2f} s, expected the 0.2 s of its database query"
     start, when = lab.now, "25 customers a second searched for tea"
     for response in lab.load(f"{SEARCH}?text=tea", every=0.04, for_=2):
         lab.hint(ALL_DAY if response.status == 429 else UNCHANGED)
-        assert response.status == 200 and "teapot" in response.text, f"{when}, and one got {said(response)}, expected a teapot"
+        assert response.status == 200 and "teapot" in response.text, f"{when}, and one got {response.summary}, expected a teapot"
         assert response.elapsed <= 1, f"{when}, and one waited {response.elapsed:.1f} s, expected at most 1 s"
     lab.hint(ALL_DAY)
     bill = lab.bill(since=start)
@@ -258,15 +258,11 @@ def emails(lab):
 
 def expect_receipt(lab, response, when):
     lab.hint(ONE_AT_A_TIME if response.status == 429 else PROCESSOR)
-    assert response.status == 200, f"{when}, and got {said(response)} after {response.elapsed:.1f} s, expected a receipt"
+    assert response.status == 200, f"{when}, and got {response.summary} after {response.elapsed:.1f} s, expected a receipt"
     order = response.url.rsplit("/", 1)[1]
     receipt = {"order": order, "signature": SIGNATURES[order]}
     lab.hint(UNCHANGED)
-    assert response.json() == receipt, f"{when}, and got {said(response)}, expected {json.dumps(receipt)}"
-
-
-def said(response):
-    return f"{response.status} {response.text[:120]}".strip() if response.status else f"no response ({response.error})"
+    assert response.json() == receipt, f"{when}, and got {response.summary}, expected {json.dumps(receipt)}"
 
 
 def times(count):

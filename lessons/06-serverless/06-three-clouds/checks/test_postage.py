@@ -74,8 +74,8 @@ def test_refusals(lab):
             answer = answers[cloud] = read(response.text)
             when = asked(cloud, country, items)
             lab.hint(hint_for(response.status, response.text, STATUS if "error" in answer and response.ok else RULES if cloud == "AWS" else COPIES))
-            assert response.status == status, f"{when}, and returned {said(response)}, expected {status}"
-            assert answer.get("error") and "euros" not in answer, f'{when}, and returned {said(response)}, expected {{"error": ...}} with the reason'
+            assert response.status == status, f"{when}, and returned {response.summary}, expected {status}"
+            assert answer.get("error") and "euros" not in answer, f'{when}, and returned {response.summary}, expected {{"error": ...}} with the reason'
             assert reason in str(answer["error"]), f"{when}, and refused with {answer}, expected the error to mention {reason}"
             assert answer == answers["AWS"], f"{when}, and refused with {answer}, expected the same as AWS, {answers['AWS']}"
             expect_json(lab, response, when)
@@ -108,8 +108,8 @@ def test_france(lab):
             expect_price(lab, cloud, "FR", items, euros, FRANCE if cloud == "AWS" else COPIES)
         response = ask(lab, cloud, "FR", [*TEN_KG, "cup"])
         lab.hint(hint_for(response.status, response.text, RULES))
-        assert response.status == 422, f"{cloud} was asked to ship 11 kg to FR, and returned {said(response)}, expected 422"
-        assert "11" in str(read(response.text).get("error")), f"{cloud} refused 11 kg to FR with {said(response)}, expected the weight in `error`"
+        assert response.status == 422, f"{cloud} was asked to ship 11 kg to FR, and returned {response.summary}, expected 422"
+        assert "11" in str(read(response.text).get("error")), f"{cloud} refused 11 kg to FR with {response.summary}, expected the weight in `error`"
 
 
 @pytest.mark.points(2)
@@ -129,7 +129,7 @@ def test_no_guessing(lab):
             ("for a product that does not exist", "?to=DE", '{"items": ["cup", "piano"]}'),
         ):
             response = lab.post(url + query, body=body, headers={"Content-Type": "application/json"})
-            assert response.status >= 400, f"{cloud} received a request {what}, and returned {said(response)}, expected an error status"
+            assert response.status >= 400, f"{cloud} received a request {what}, and returned {response.summary}, expected an error status"
         expect_price(lab, cloud, "DE", ["cup"], 2, GLOBAL, " after it had failed to weigh a parcel")
         lab.hint(GUESSED)
         ways = [400, 429, 500, 503, "garbage", "empty", "refused", "reset", "silent"]
@@ -138,7 +138,7 @@ def test_no_guessing(lab):
             with failure:
                 response = lab.post(f"{url}?to=DE", json={"items": ["cup"]}, timeout=400)
             if failure.way:
-                assert response.status >= 400, f"{asked(cloud, 'DE', ['cup'])}, and returned {said(response)}, expected an error status"
+                assert response.status >= 400, f"{asked(cloud, 'DE', ['cup'])}, and returned {response.summary}, expected an error status"
         lab.assert_no_leak("urlopen error", "HTTP Error ", "Errno", "Expecting value")
         expect_price(lab, cloud, "DE", ["teapot"], 4, GLOBAL, " after the shop had recovered")
 
@@ -156,7 +156,7 @@ def expect_price(lab, cloud, country, items, euros, hint, after=""):
     when = asked(cloud, country, items) + after
     lab.hint(hint_for(response.status, response.text, hint))
     assert response.status == 200 and read(response.text) == {"euros": euros}, (
-        f'{when}, and returned {said(response)}, expected 200 with {{"euros": {euros}}}'
+        f'{when}, and returned {response.summary}, expected 200 with {{"euros": {euros}}}'
     )
     expect_json(lab, response, when)
 
@@ -186,7 +186,3 @@ def read(text):
     except ValueError:
         return {}
     return answer if isinstance(answer, dict) else {}
-
-
-def said(response):
-    return f"{response.status} {response.text[:120]}".strip() if response.status else f"no response ({response.error})"

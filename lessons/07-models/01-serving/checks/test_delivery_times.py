@@ -49,7 +49,7 @@ def test_loaded_once(lab):
     for when in ("just after start-up", "after an idle hour"):
         for path, body in (("/predict", ORDER), ("/predictions", [KNOWN[1][0]]), ("/predict", KNOWN[2][0])):
             response = lab.post(URL + path, json=body)
-            assert response.ok, f"{when}, POST {path} got {described(response)}, expected 200"
+            assert response.ok, f"{when}, POST {path} got {response.summary}, expected 200"
             took = response.elapsed
             assert took < 1, f"{when}, POST {path} took {took:.1f} s, expected about 0.2 s"
         if when == "just after start-up":
@@ -68,7 +68,7 @@ def test_others_do_not_wait(lab):
         lab.burst(URL + path, method="POST", json=body, times=10, timeout=0.05)
         busy = f"while ten requests to POST {path} were in progress"
         for health in lab.load(f"{URL}/health", every=0.1, for_=0.3):
-            assert health.ok, f"{busy}, GET /health got {described(health)}, expected 200"
+            assert health.ok, f"{busy}, GET /health got {health.summary}, expected 200"
             assert health.elapsed < 0.1, f"{busy}, GET /health took {health.elapsed:.1f} s, expected less than 0.1 s"
         lab.sleep(10)
     lab.hint("Requests now run at the same time. Keep each one's rows and results in local variables.")
@@ -163,13 +163,13 @@ def invalid_orders():
 
 def expect_rejected(lab, path, body, what):
     response = lab.post(URL + path, json=body)
-    assert response.status == 422, f"POST {path} with {what} got {described(response)}, expected 422"
+    assert response.status == 422, f"POST {path} with {what} got {response.summary}, expected 422"
 
 
 def expect_prediction(lab, order, minutes, when=""):
     response = lab.post(f"{URL}/predict", json=order)
     asked = f"{when}POST /predict with {order}"
-    assert response.status == 200, f"{asked} got {described(response)}, expected 200"
+    assert response.status == 200, f"{asked} got {response.summary}, expected 200"
     assert is_right(lab, response.json(), minutes), (
         f"{asked} returned {response.text[:200]}, expected {minutes} minutes"
     )
@@ -178,7 +178,7 @@ def expect_prediction(lab, order, minutes, when=""):
 def expect_batch(lab, known, when=""):
     response = lab.post(f"{URL}/predictions", json=[order for order, _ in known])
     asked = f"{when}POST /predictions with a batch of {len(known)}"
-    assert response.status == 200, f"{asked} got {described(response)}, expected 200"
+    assert response.status == 200, f"{asked} got {response.summary}, expected 200"
     found = response.json()
     is_complete = isinstance(found, list) and len(found) == len(known)
     assert is_complete, f"{asked} returned {response.text[:200]}, expected a list of {len(known)} predictions"
@@ -196,7 +196,3 @@ def is_right(lab, prediction, minutes):
     elif 0 < abs(number - minutes) <= 1:
         lab.hint("Round to the nearest whole minute with `round`. `int` only cuts off the fraction.")
     return number == minutes
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -34,7 +34,7 @@ def test_model(lab):
     lab.hint("The fallback is for orders that exist. Look the order up first, outside any `try`.")
     for response in lab.burst(f"{ORDERS}/o-99/arrival", times=5):
         assert response.status == 404, (
-            f"there is no order o-99, but asking for it got {described(response)}, expected 404"
+            f"there is no order o-99, but asking for it got {response.summary}, expected 404"
         )
     expect_model(lab, "o-1", "five customers had asked about an unknown order")
 
@@ -184,7 +184,7 @@ def test_long_outage(lab):
     expect_open(lab, "every other call to the model returned 502, five of the last ten")
     lab.hint("Look the order up first, before you ask the breaker.")
     response = lab.get(f"{ORDERS}/o-99/arrival")
-    assert response.status == 404, f"the breaker was open, and the unknown o-99 got {described(response)}, expected 404"
+    assert response.status == 404, f"the breaker was open, and the unknown o-99 got {response.summary}, expected 404"
 
 
 @pytest.mark.points(3)
@@ -216,7 +216,7 @@ def mood(lab, how):
     is_set = response.ok and how.items() <= response.json().items()
     if not is_set:
         lab.hint("The checks need the lesson's own models/main.py. Reset that file.")
-    assert is_set, f"PUT /mood with {how} got {described(response)}, expected the same values back"
+    assert is_set, f"PUT /mood with {how} got {response.summary}, expected the same values back"
     yield
     lab.put(MOOD, json={})
 
@@ -276,7 +276,7 @@ def expect_no_details(lab, response, earlier):
 
 def expect(lab, response, order, when, source, minutes):
     asked = f"{when}, and GET /orders/{order}/arrival"
-    assert response.status == 200, f"{asked} got {described(response)}, expected 200"
+    assert response.status == 200, f"{asked} got {response.summary}, expected 200"
     assert response.elapsed <= 0.5, f"{asked} took {response.elapsed:.2f} s, expected at most 0.5 s"
     found = response.json() if isinstance(response.json(), dict) else {}
     number = found.get("minutes")
@@ -290,7 +290,3 @@ def expect(lab, response, order, when, source, minutes):
         is_close = False
     expected = {"minutes": round(minutes) if source == "rule" else minutes, "source": source}
     assert is_close and found.get("source") == source, f"{asked} returned {response.text[:200]}, expected {expected}"
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

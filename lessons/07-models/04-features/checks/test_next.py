@@ -58,7 +58,7 @@ def test_features(lab):
 def test_right(lab):
     """The predictions are as accurate as they were in training"""
     response = lab.post(f"{SHOP}/trials", json={"seed": 100 + lab.seed, "customers": 100})
-    assert response.ok, f"the shop's trial with 100 customers got {described(response)}, expected 200"
+    assert response.ok, f"the shop's trial with 100 customers got {response.summary}, expected 200"
     right = response.json()["right"]
     assert int(right.rstrip("%")) >= 80, (
         f"{right} of the predictions for 100 customers came true, expected at least 80%"
@@ -99,7 +99,7 @@ def test_repeated(lab):
     for change in ({"amount": 60}, {"type": "complaint"}):
         response = lab.post(PREDICT, json={"at": NOW.isoformat(), "events": [order, order | change]})
         asked = f"POST /predict with an order and a copy that has the same `id` but {change}"
-        assert response.ok, f"{asked} got {described(response)}, expected 200"
+        assert response.ok, f"{asked} got {response.summary}, expected 200"
         found = response.json()["features"]
         counted = found["orders"] + found["complaints"]
         assert counted == 1, f"{asked} counted {counted} events, expected 1"
@@ -143,7 +143,7 @@ def test_future(lab):
 
 def customers(lab, count=8):
     response = lab.get(f"{SHOP}/customers?seed={1000 + lab.seed}&count={count}")
-    assert response.ok, f"the shop's GET /customers got {described(response)}, expected 200"
+    assert response.ok, f"the shop's GET /customers got {response.summary}, expected 200"
     return response.json()
 
 
@@ -198,7 +198,7 @@ def expect_features(lab, customer, how, own_hint=False):
     events = customer["events"]
     asked = f"POST /predict with {len(events)} events" + (f"{how}," if how else "")
     response = lab.post(PREDICT, json={"at": customer["at"], "events": events})
-    assert response.status == 200, f"{asked} got {described(response)}, expected 200"
+    assert response.status == 200, f"{asked} got {response.summary}, expected 200"
     answer = response.json()
     found = answer.get("features") if isinstance(answer, dict) else None
     is_complete = isinstance(found, dict) and answer.get("next") in LABELS
@@ -216,7 +216,7 @@ def expect_inference(lab, customer):
     """The model is given the true features, and the response names its most probable output."""
     start = lab.now
     response = lab.post(PREDICT, json={"at": customer["at"], "events": customer["events"]})
-    assert response.ok, f"POST /predict got {described(response)}, expected 200"
+    assert response.ok, f"POST /predict got {response.summary}, expected 200"
     expected = list(features(customer).values())
     runs = lab.events("model.run", since=start)
     assert runs, f"POST /predict returned {response.text[:200]} without running the model, expected its prediction"
@@ -256,7 +256,3 @@ def moment(event):
 
 def rounded(values):
     return [round(value, 3) for value in values]
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -248,7 +248,7 @@ def failing(lab, version, what):
 
 def set_rollout(lab, percent):
     response = lab.put(f"{URL}/rollout", json={"percent": percent})
-    assert response.status == 200, f"PUT /rollout with {percent}% got {described(response)}, expected 200"
+    assert response.status == 200, f"PUT /rollout with {percent}% got {response.summary}, expected 200"
 
 
 def order_of(customer, area, known):
@@ -258,7 +258,7 @@ def order_of(customer, area, known):
 def place(lab, customer, area, known, when=""):
     response = lab.post(f"{URL}/orders", json=order_of(customer, area, known))
     asked = f"{when}, and " * bool(when) + f"an order from {customer} {WHERE[area]}"
-    assert response.status == 201, f"{asked} got {described(response)}, expected 201"
+    assert response.status == 201, f"{asked} got {response.summary}, expected 201"
     return response
 
 
@@ -267,7 +267,7 @@ def errors_of(lab, order_ids):
     for order_id in order_ids:
         lab.put(f"{URL}/orders/{order_id}/delivery", json={"area": order_id, "minutes": 0})
     response = lab.get(f"{URL}/errors?by_area=true")
-    assert response.ok, f"GET /errors?by_area=true got {described(response)}, expected 200"
+    assert response.ok, f"GET /errors?by_area=true got {response.summary}, expected 200"
     groups = response.json()
     return {one: {key: value for key, value in groups.get(one, {}).items() if key != "orders"} for one in order_ids}
 
@@ -304,7 +304,7 @@ def calls_since(lab, start):
 def expect_rush_compared(lab):
     responses = lab.burst(f"{URL}/orders", times=15, method="POST", json=order_of("c-1", "town", TOWN[0]))
     for response in responses:
-        assert response.status == 201, f"one of 15 orders placed at once got {described(response)}, expected 201"
+        assert response.status == 201, f"one of 15 orders placed at once got {response.summary}, expected 201"
     lab.sleep(10)
     expected = {"version 1": 75, "version 2": 41}
     for order_id, found in errors_of(lab, [response.json()["order_id"] for response in responses]).items():
@@ -396,7 +396,3 @@ def expect_version(lab, version, customer, area, known, when):
         f"{when}, and {customer} {WHERE[area]} was promised {found} minutes, expected {minutes} from version {version}"
     )
     return response
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

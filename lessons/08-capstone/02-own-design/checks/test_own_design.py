@@ -105,10 +105,10 @@ def test_good_day(lab):
     lab.hint("Validate the body with a Pydantic model before you store anything.")
     for body in ({"item": "teapot"}, {"card": "visa"}):
         response = lab.put(f"{ORDERS}/o-99", json=body)
-        assert response.status == 422, f"the app sent {json.dumps(body)} and got {described(response)}, expected 422"
+        assert response.status == 422, f"the app sent {json.dumps(body)} and got {response.summary}, expected 422"
     lab.hint(STATE)
     unknown = lab.get(f"{ORDERS}/o-99")
-    assert unknown.status == 404, f"o-99 was never accepted, and GET got {described(unknown)}, expected 404"
+    assert unknown.status == 404, f"o-99 was never accepted, and GET got {unknown.summary}, expected 404"
 
 
 @pytest.mark.points(2)
@@ -300,7 +300,7 @@ def accept(lab, order, **fields):
 
 
 def expect_accepted(response, story):
-    assert response.status == 202, f"{story}, and the PUT got {described(response)}, expected 202 within {PATIENCE} s"
+    assert response.status == 202, f"{story}, and the PUT got {response.summary}, expected 202 within {PATIENCE} s"
 
 
 def expect_resend_ignored(lab, order, state, **fields):
@@ -330,7 +330,7 @@ def expect_paid_once(lab, order, story):
 def expect_state(lab, order, state):
     lab.hint(STATE)
     response = lab.get(f"{ORDERS}/{order}")
-    assert state_of(response) == state, f"GET /orders/{order} got {described(response)}, expected the state `{state}`"
+    assert state_of(response) == state, f"GET /orders/{order} got {response.summary}, expected the state `{state}`"
 
 
 def state_of(response):
@@ -366,7 +366,3 @@ def parcels(lab):
 def calls(lab):
     """The requests to the bank, not counting duplicates made by a fault."""
     return [request for request in lab.events("http.request", to="bank") if getattr(request, "fault", None) is None]
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

@@ -28,7 +28,7 @@ def test_works(lab):
     assert not {"--reload", "dev"} & set(words(started)), f"the image starts `{started}`, expected a production server"
     lab.hint("uvicorn has to listen on `--host 0.0.0.0 --port 8001`.")
     response = lab.post(ORDERS, json={"item": "teapot"})
-    assert response.status == 201, f"POST /orders got {described(response)}, expected 201"
+    assert response.status == 201, f"POST /orders got {response.summary}, expected 201"
 
 
 @pytest.mark.points(3)
@@ -135,7 +135,3 @@ def is_root(user):
 
 def words(command):
     return re.findall(r"[\w.:/-]+", command)
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

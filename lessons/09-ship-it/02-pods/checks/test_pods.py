@@ -111,7 +111,7 @@ def expect_orders(lab, story, hint=True):
     for response in lab.burst(f"{URLS['orders']}/orders", times=20, method="POST", json=ORDER):
         if hint:
             lab.hint(unreachable if response.status != 402 else APART if "sandbox-" in response.text else COPIED)
-        assert response.status == 201, f"{story}, and POST /orders got {described(response)}, expected 201"
+        assert response.status == 201, f"{story}, and POST /orders got {response.summary}, expected 201"
 
 
 def delete(lab, pods):
@@ -138,7 +138,7 @@ def pods_behind(lab, name, story="nothing had failed", hint=True):
         lab.hint((name == "payments" and selects_orders(lab)) or REACH[name])
     responses = lab.burst(f"{URLS[name]}/pod", times=TIMES, timeout=2)
     for response in responses:
-        assert response.status == 200, f"{story}, and GET {URLS[name]}/pod got {described(response)}, expected 200"
+        assert response.status == 200, f"{story}, and GET {URLS[name]}/pod got {response.summary}, expected 200"
     return {body["pod"]: body["service"] for body in (response.json() for response in responses)}
 
 
@@ -161,7 +161,3 @@ def matches(selector, labels):
         if found != (rule["operator"] in ("In", "Exists")):
             return False
     return True
-
-
-def described(response):
-    return f"no response ({response.error})" if response.status == 0 else f"{response.status} {response.text[:200]}"

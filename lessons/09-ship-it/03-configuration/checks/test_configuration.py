@@ -50,7 +50,7 @@ def test_secret(lab):
     dashboard(lab, "DELETE", key)
     lab.hint("If payments rejects the key, the order has not been paid for. Keep returning 502.")
     response = lab.post(ORDERS)
-    assert response.status == 502, f"payments rejected the key, and POST /orders got {described(response)}, expected 502"
+    assert response.status == 502, f"payments rejected the key, and POST /orders got {response.summary}, expected 502"
     expect_no_leak(lab, FIRST_KEY, key)
 
 
@@ -123,7 +123,7 @@ def restart(lab):
 def dashboard(lab, method, key):
     lab.hint("Payments belongs to another company. Undo your changes to it.")
     response = lab.request(method, f"{KEYS}/{key}")
-    assert response.status == 204, f"{method} /keys/… at payments got {described(response)}, expected 204"
+    assert response.status == 204, f"{method} /keys/… at payments got {response.summary}, expected 204"
 
 
 def expect_bill(lab, total, currency, when):
@@ -135,7 +135,7 @@ def expect_bill(lab, total, currency, when):
 
 def expect_orders(responses, when):
     for response in responses:
-        assert response.status == 201, f"{when}, but POST /orders got {described(response)}, expected 201"
+        assert response.status == 201, f"{when}, but POST /orders got {response.summary}, expected 201"
 
 
 def expect_no_leak(lab, *keys):
@@ -147,7 +147,3 @@ def expect_no_leak(lab, *keys):
 
 def encoded(text):
     return base64.b64encode(text.encode()).decode()
-
-
-def described(response):
-    return response.status or f"no response ({response.error})"

@@ -35,9 +35,9 @@ def test_warehouse_outage(lab):
         lab.hint("All pods share the warehouse, so they all left the Service. The readiness probe must not ask it either.")
         expect_products(responses, when)
         lab.hint(UNDO)
-        assert stock.status == 503, f"{when}, GET /stock/teapot got {described(stock)}, expected 503"
+        assert stock.status == 503, f"{when}, GET /stock/teapot got {stock.summary}, expected 503"
         stock = lab.get(STOCK)
-        assert stock.ok, f"after the warehouse had recovered, GET /stock/teapot got {described(stock)}, expected 200"
+        assert stock.ok, f"after the warehouse had recovered, GET /stock/teapot got {stock.summary}, expected 200"
 
 
 @pytest.mark.points(3)
@@ -55,7 +55,7 @@ def test_short_pause(lab):
         expect_no_restart(lab, start, "after a pause of 10 s")
         lab.hint(UNDO)
         assert response.ok and response.elapsed >= 10, (
-            f"POST /freeze?seconds=10 got {described(response)} after {response.elapsed:.1f} s, expected 200 after 10 s"
+            f"POST /freeze?seconds=10 got {response.summary} after {response.elapsed:.1f} s, expected 200 after 10 s"
         )
         lab.hint("A pod must get requests again soon after it recovers. Run the readiness probe every 2 s.")
         assert len(endpoints(lab)) == 3, f"10 s after a pause, {len(endpoints(lab))} pods were in the Service, expected 3"
@@ -154,9 +154,5 @@ def expect_products(responses, when):
         response = failed[0]
         assert not failed, (
             f"{when}, {len(failed)} of {len(responses)} requests failed. The first GET /products to fail got "
-            f"{described(response)}, expected 200 with the three products"
+            f"{response.summary}, expected 200 with the three products"
         )
-
-
-def described(response):
-    return f"{response.status} {response.text[:60]}" if response.status else f"no response ({response.error})"

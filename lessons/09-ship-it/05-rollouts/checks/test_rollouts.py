@@ -114,7 +114,7 @@ def expect_version(lab, version, when):
     response = lab.get(TEAPOT)
     if not response.ok:
         lab.hint(READINESS)
-    assert response.ok, f"{when}, GET /products/teapot got {described(response)}, expected 200"
+    assert response.ok, f"{when}, GET /products/teapot got {response.summary}, expected 200"
     served = response.json().get("version")
     assert served == version, f"{when}, GET /products/teapot was served by {served}, expected {version}"
 
@@ -125,7 +125,7 @@ def expect_no_failures(responses, when, request):
         response = failed[0]
         assert response.ok, (
             f"{when}, {len(failed)} of {len(responses)} requests failed, expected none. "
-            f"The first {request} to fail got {described(response)} after {response.elapsed:.1f} s"
+            f"The first {request} to fail got {response.summary} after {response.elapsed:.1f} s"
         )
 
 
@@ -149,7 +149,3 @@ def why_dropped(lab, since):
         return ROLLING
     pod = lab.kubectl("get deployment orders -o json").json()["spec"]["template"]["spec"]
     return PRE_STOP if "readinessProbe" in pod["containers"][0] else READINESS
-
-
-def described(response):
-    return response.status or f"no response ({response.error})"

@@ -121,7 +121,7 @@ class Release:
     def start_report(self):
         self.lab.hint("Undo your changes to reports.")
         started = self.lab.post(f"{REPORTS}/reports")
-        assert started.status == 202, f"POST /reports got {described(started)}, expected 202"
+        assert started.status == 202, f"POST /reports got {started.summary}, expected 202"
         self.lab.sleep(0.5)
 
     def take(self, command, step, writing, reading, finishing):
@@ -135,7 +135,7 @@ class Release:
             assert response.elapsed <= LONGEST_WAIT, (
                 f"during {step}, POST /orders took {response.elapsed:.1f} s, expected at most {LONGEST_WAIT} s"
             )
-            assert response.status == 201, f"during {step}, POST /orders got {described(response)}, expected 201"
+            assert response.status == 201, f"during {step}, POST /orders got {response.summary}, expected 201"
             expected = {"id": response.json().get("id"), **order}
             lab.hint(SAME_BODY)
             assert response.json() == expected, f"during {step}, the body was {response.text}, expected {json.dumps(expected)}"
@@ -147,7 +147,7 @@ class Release:
 
     def expect_orders(self, when):
         response = self.lab.get(ORDERS)
-        assert response.status == 200, f"{when}, GET /orders got {described(response)}, expected 200"
+        assert response.status == 200, f"{when}, GET /orders got {response.summary}, expected 200"
         listed = {order.get("id"): order for order in response.json()}
         for number, expected in self.orders.items():
             assert listed.get(number) == expected, (
@@ -156,7 +156,7 @@ class Release:
 
     def expect_new_column_filled(self):
         response = self.lab.get(f"{REPORTS}/rows")
-        assert response.ok, f"GET /rows got {described(response)}, expected 200. Undo your changes to reports"
+        assert response.ok, f"GET /rows got {response.summary}, expected 200. Undo your changes to reports"
         order = self.orders[max(self.orders)]
         stored = next(row["customer"] for row in response.json() if row["id"] == order["id"])
         assert stored == order["customer"], (
@@ -166,14 +166,10 @@ class Release:
 
     def columns(self):
         response = self.lab.get(f"{REPORTS}/columns")
-        assert response.ok, f"GET /columns got {described(response)}, expected 200. Undo your changes to reports"
+        assert response.ok, f"GET /columns got {response.summary}, expected 200. Undo your changes to reports"
         return response.json()
 
     def expect_columns(self, when, *names):
         columns = self.columns()
         assert set(columns) == set(names), f"{when}, the columns were {', '.join(columns)}, expected {', '.join(names)}"
         return columns
-
-
-def described(response):
-    return response.status or f"no response ({response.error})"

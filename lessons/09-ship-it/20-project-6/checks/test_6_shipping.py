@@ -1,7 +1,7 @@
 """The learner's system in a cluster. Only the Deployment `api` is known by name."""
 
 import pytest
-from audience import API, GIVEN, MIA, RECOVERY, add_concert, buy, described, expect, id_of, orders_of, wish
+from audience import API, GIVEN, MIA, RECOVERY, add_concert, buy, expect, id_of, orders_of, wish
 from money import expect_charged_once, expect_status
 from tickets import CATCH_UP, PROMPTLY, expect_tickets, paid_order
 
@@ -136,7 +136,7 @@ def test_replaces_a_hung_pod(lab):
     )
     lab.sleep(3)
     for response in lab.burst(f"{API}/concerts/jazz", times=8, timeout=2):
-        assert response.ok, f"a hung pod had been restarted, and a request got {described(response)}, expected 200"
+        assert response.ok, f"a hung pod had been restarted, and a request got {response.summary}, expected 200"
 
 
 @pytest.mark.points(2)

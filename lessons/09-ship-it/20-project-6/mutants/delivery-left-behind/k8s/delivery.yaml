@@ -1,1 +1,0 @@
-# delivery still runs in Compose.

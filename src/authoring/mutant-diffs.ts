@@ -1,0 +1,74 @@
+import { structuredPatch } from 'diff'
+import { textOf, type Files } from '../contract/files.ts'
+import type { LoadedLesson } from '../contract/lesson.ts'
+import { starterOf } from '../contract/milestones.ts'
+import { withDrawn } from '../contract/variants.ts'
+import { readDiff } from '../course/lesson/diff.ts'
+import { MUTANT_DIFF } from '../course/lesson/mutants.ts'
+import { filesUnder, overlay } from '../course/lesson/overlay.ts'
+import { patched, PatchError } from '../course/sitting/patch.ts'
+import type { LessonFiles } from './lesson-host.ts'
+
+/** Lines of context to try. With few, a diff survives more changes of the solution; but they have to be unique. */
+const CONTEXTS = [2, 3, 5, 8, 13, 21]
+/** The line that starts a function or a class, or a top-level key. */
+const HEADING = /^[A-Za-z_]/
+
+const solvedIn = ({ lesson }: LoadedLesson): Files => overlay(starterOf(lesson), lesson.solution)
+
+/**
+ * [G32] Moves the mutants' whole files into their mutant.diff, and returns the names of the mutants that it changed. A
+ * file stays if it is new or binary, if most of a long file differs, or if no diff fits every variant of the lesson.
+ */
+export async function rewriteMutantsAsDiffs(
+  files: LessonFiles,
+  loaded: LoadedLesson,
+  only?: string,
+): Promise<string[]> {
+  // Unlike the loaded lesson, these still have the placeholders for drawn values.
+  const sources = await files.readAll()
+  const solved = overlay(solvedIn(loaded), filesUnder(sources, 'start'), filesUnder(sources, 'solution'))
+  const rewritten: string[] = []
+  for (const { name } of loaded.mutants.filter((mutant) => only === undefined || mutant.name === only)) {
+    const own = filesUnder(sources, `mutants/${name}`)
+    const diffs = Object.keys(own).flatMap((path) => {
+      const [before, after] = [textOf(solved, path), textOf(own, path)]
+      if (before === undefined || after === undefined) return []
+      const diff = CONTEXTS.values()
+        .map((context) => unifiedDiff(path, before, after, context))
+        .find((text) => (loaded.variants ?? [loaded]).every((variant) => reproduces(variant, name, path, text)))
+      return diff === undefined || (diff.length > after.length && after.length > 1000) ? [] : [{ path, diff }]
+    })
+    const text = (textOf(own, MUTANT_DIFF) ?? '').replace(/[^\n]$/, '$&\n') + diffs.map(({ diff }) => diff).join('')
+    if (diffs.length === 0 || text === '') continue
+    await files.write(files.pathOf(`mutants/${name}/${MUTANT_DIFF}`), text)
+    for (const { path } of diffs) await files.remove(files.pathOf(`mutants/${name}/${path}`))
+    rewritten.push(name)
+  }
+  return rewritten
+}
+
+/** Returns '' if nothing has changed. */
+function unifiedDiff(path: string, before: string, after: string, context: number): string {
+  const above = (line: number): string[] => before.split('\n').slice(0, line - 1)
+  const hunks = structuredPatch(path, path, before, after, '', '', { context }).hunks.flatMap((hunk) => [
+    `@@ -${hunk.oldStart},${hunk.oldLines} +${hunk.newStart},${hunk.newLines} @@ ${
+      above(hunk.oldStart).findLast((line) => HEADING.test(line)) ?? ''
+    }`.trimEnd(),
+    ...hunk.lines,
+  ])
+  return hunks.length === 0 ? '' : [`--- a/${path}`, `+++ b/${path}`, ...hunks, ''].join('\n')
+}
+
+/** Whether the diff turns this variant's solution into the mutant's file. */
+function reproduces(variant: LoadedLesson, mutant: string, path: string, diff: string): boolean {
+  const hunks = readDiff(withDrawn(diff, variant.drawn ?? {}), MUTANT_DIFF, [])
+  try {
+    return (
+      patched(solvedIn(variant), hunks)[path] === variant.mutants.find(({ name }) => name === mutant)?.overlay[path]
+    )
+  } catch (error) {
+    if (error instanceof PatchError) return false
+    throw error
+  }
+}
