@@ -49,7 +49,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'lab/doctor': ['lab', 'lab/packages'],
   'lab/scaffold': ['lab', 'lab/packages'],
   servers: ['protocols', 'lab', 'shell'],
-  'servers/postgres': ['process'],
+  'servers/postgres': ['process', 'shell'],
   'views/reducers': ['protocols/grpc'],
   'views/metrics': ['protocols', 'views/reducers'],
   'views/cost': ['views/reducers'],
@@ -64,7 +64,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'runtime/host': ['lab', 'runtime'],
   'page/folder': [],
   'page/mocks': [],
-  'page/stores': ['protocols/http', 'course/certify', 'course/sitting', 'views/reducers'],
+  'page/stores': ['protocols/http', 'shell', 'course/certify', 'course/sitting', 'views/reducers'],
   'page/ui': ['course/certify', 'course/sitting', 'page/stores', 'views'],
   authoring: ['checks/grade', 'course', 'lab', 'runtime'],
   node: CORE,
@@ -141,7 +141,8 @@ export function violation({ file, line, specifier }: Import): string | null {
   const own = partOf(file, MAY_IMPORT)
   if (own === undefined) return `${where}: its folder is not in the table; add what it may import`
   const target = path.posix.join(path.posix.dirname(file), specifier)
-  if (target.startsWith('..') && !target.endsWith('?raw')) return `${where}: src may import no code from outside it`
+  if (target.startsWith('..'))
+    return target.endsWith('?raw') ? null : `${where}: src may import no code from outside it`
   const allowed = MAY_IMPORT[own]!
   const part = partOf(target, MAY_IMPORT) ?? target
   // A group's name stands for all its parts, unless the group has files of its own.

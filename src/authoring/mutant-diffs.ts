@@ -34,9 +34,11 @@ export async function rewriteMutantsAsDiffs(
     const diffs = Object.keys(own).flatMap((path) => {
       const [before, after] = [textOf(solved, path), textOf(own, path)]
       if (before === undefined || after === undefined) return []
-      const diff = CONTEXTS.values()
-        .map((context) => unifiedDiff(path, before, after, context))
-        .find((text) => (loaded.variants ?? [loaded]).every((variant) => reproduces(variant, name, path, text)))
+      const diffWith = (context: number): string => unifiedDiff(path, before, after, context)
+      const context = CONTEXTS.find((lines) =>
+        (loaded.variants ?? [loaded]).every((variant) => reproduces(variant, name, path, diffWith(lines))),
+      )
+      const diff = context === undefined ? undefined : diffWith(context)
       return diff === undefined || (diff.length > after.length && after.length > 1000) ? [] : [{ path, diff }]
     })
     const text = (textOf(own, MUTANT_DIFF) ?? '').replace(/[^\n]$/, '$&\n') + diffs.map(({ diff }) => diff).join('')

@@ -207,6 +207,8 @@ export interface Lab {
   services: LabService[]
   /** Notes on the project's files, shown at the start. */
   notes?: string[]
+  /** Those of the notes that only say how the project was found. */
+  discoveryNotes?: string[]
   /** The packages of all services. */
   packages?: Packages
   /** What the project says about its models. It has no effect on a run. */

@@ -2,7 +2,7 @@ import { textIn } from '../contract/files.ts'
 import { sittingRecordSchema, type SittingRecord } from '../contract/sitting.ts'
 
 /** `problem` completes "class/NAME.json is not graded: ". `lesson`: the one that the file names, if that is legible. */
-export type ReadSitting = { record: SittingRecord; text: string } | { problem: string; lesson?: string }
+export type ReadSitting = { record: SittingRecord; text: string } | { problem: string; isNewer?: true; lesson?: string }
 
 /** How every file that the page saves begins. */
 const OPENING = '{"format":"faultline-sitting"'
@@ -15,7 +15,7 @@ export function readSitting(bytes: Uint8Array): ReadSitting {
   // A crash can leave a file that is all zeros.
   if (!/[^\s\0]/.test(text)) return { problem: 'it is empty' }
   const lesson = /"lesson"\s*:\s*"([\w./ -]{1,200})"/.exec(text)?.[1]
-  const refuse = (problem: string): ReadSitting => ({ problem, ...(lesson === undefined ? {} : { lesson }) })
+  const refuse = (problem: string) => ({ problem, ...(lesson === undefined ? {} : { lesson }) })
   let json: { format?: unknown; version?: unknown } | null
   try {
     json = JSON.parse(text) as typeof json
@@ -28,7 +28,8 @@ export function readSitting(bytes: Uint8Array): ReadSitting {
   }
   if (json?.format === 'faultline-progress') return { problem: 'it is a file of saved progress, not a sitting' }
   if (json?.format !== 'faultline-sitting') return { problem: NO_SITTING }
-  if (typeof json.version === 'number' && json.version > 1) return refuse('it is from a newer version of Faultline')
+  if (typeof json.version === 'number' && json.version > 1)
+    return { ...refuse('it is from a newer version of Faultline'), isNewer: true }
   if (encoding === 'utf-8' && textIn(bytes) === null) return refuse('it is damaged: it is neither UTF-8 nor UTF-16')
   const { data: record, error } = sittingRecordSchema.safeParse(json)
   if (record) return { record, text }

@@ -20,6 +20,7 @@ import { processSpec } from './process-spec.ts'
 import { giveVolumes } from './volumes.ts'
 import type { ProcessState, State } from './state.ts'
 import type { EventOf } from '../contract/events.ts'
+import { OUT_OF_MEMORY } from '../contract/limits.ts'
 
 /** Compose's grace period between SIGTERM and SIGKILL. */
 const STOP_GRACE = 10_000
@@ -218,7 +219,7 @@ export function exit(k: Kernel, p: number, code: number, cause: Cause, detail: s
     schedule(k, k.state.now, { kind: 'next', p, generation: process.generation })
     return
   }
-  if (process.pod && ran) onContainerExit(k, process, code, cause === 'limit' && detail.includes('memory'))
+  if (process.pod && ran) onContainerExit(k, process, code, cause === 'limit' && detail.includes(OUT_OF_MEMORY))
   if (delay !== null) {
     process.restarting = true
     process.spawnToken = schedule(k, k.state.now + delay, { kind: 'spawn', p, token: k.state.nextSeq })

@@ -101,7 +101,8 @@ function readAlone(files: LabFiles, composePath: string, problems: Problems): La
   const alone = defaultComposeFor(files, folderOf(composePath))
   if (alone === null) return readTemplateOf(files, 'below', problems) ?? missing(files, problems)
   const lab = readCompose({ ...files, [composePath]: alone.compose }, composePath, problems)
-  return lab && { ...lab, notes: [`There is no ${composePath}: ${alone.what}`, ...(lab.notes ?? [])] }
+  const note = `There is no ${composePath}: ${alone.what}`
+  return lab && { ...lab, notes: [note, ...(lab.notes ?? [])], discoveryNotes: [note, ...(lab.discoveryNotes ?? [])] }
 }
 
 function missing(files: LabFiles, problems: Problems): null {
@@ -157,7 +158,9 @@ function readCompose(files: LabFiles, composePath: string, problems: Problems): 
   read.push(...functions)
   joinClusters(read, problems)
   checkTogether(read, networks.names, readTopVolumes(fields.get('volumes')), problems)
+  const discoveryNotes = folderOf(composePath) === '' ? [] : [`${composePath} is this project's Compose file`]
   const notes = [
+    ...discoveryNotes,
     ...notesOf(composePath, problems, { left, tools, fronts }),
     ...warningNotes(problems, [...left, ...tools, ...fronts]),
     ...problems.notes,
@@ -175,6 +178,7 @@ function readCompose(files: LabFiles, composePath: string, problems: Problems): 
       ...(service.networks.every((network) => networks.internal.has(network)) ? { isolated: true as const } : {}),
     })),
     ...(notes.length > 0 ? { notes } : {}),
+    ...(discoveryNotes.length > 0 ? { discoveryNotes } : {}),
   }
 }
 
@@ -248,7 +252,6 @@ function notesOf(
         ]
       : []
   return [
-    ...(folderOf(file) === '' ? [] : [`${file} is this project's Compose file`]),
     ...(leftOut.size > 0
       ? [`${file}: ${listed([...leftOut].sort())} ${leftOut.size === 1 ? 'has' : 'have'} no effect in a lab`]
       : []),

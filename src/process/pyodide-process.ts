@@ -41,6 +41,7 @@ import { SavedMemory } from './saved-memory.ts'
 import { Stacks } from './stacks.ts'
 import { VolumeCopy, type KnownFiles } from './volumes.ts'
 import { isSameWork, WorkReader } from './work.ts'
+import { OUT_OF_MEMORY } from '../contract/limits.ts'
 
 export interface ProcessLimits {
   /** Bytes of memory. */
@@ -430,7 +431,7 @@ export class PyodideProcess implements Process {
     const way = isOwn
       ? `Let it keep less at once, or raise its limit in ${this.spec.inPod ? 'its manifest' : 'compose.yaml'}`
       : 'Let it keep less at once: a page of rows, a part of a file, a cache with a bound'
-    return `reached its memory limit of ${Math.round(allowed / 1024 ** 2)} MB, where a container is killed. ${way}`
+    return `${OUT_OF_MEMORY} of ${Math.round(allowed / 1024 ** 2)} MB, where a container is killed. ${way}`
   }
 
   private isOverMemory(): boolean {

@@ -1,17 +1,17 @@
 import { textIn } from '../contract/files.ts'
 import { test } from './interpreter/conditions.ts'
 import { SHELLS, startShell } from './interpreter/start-shell.ts'
-import { Call, type Utility } from './system/call.ts'
+import { Call, type Utility, type Context } from './system/call.ts'
 import { nameOf } from './system/disk.ts'
-import { Failure, OverLimit, Unsupported } from './system/errors.ts'
+import { Failure, RecursionLimit, Unsupported } from './system/errors.ts'
 import { SHELL_LIMITS } from './system/limits.ts'
 import { Machine } from './system/machine.ts'
 import type { Boot, UseDisk } from './system/messages.ts'
 import { Stream } from './system/stream.ts'
-import { until, type Run } from './system/task.ts'
+import { until, type Run, type Task } from './system/task.ts'
 import { CLIENTS } from './utilities/clients.ts'
 import { FILES } from './utilities/files.ts'
-import { HTTP } from './utilities/http.ts'
+import { curl } from './utilities/curl.ts'
 import { IMAGE_SCRIPTS } from './utilities/image-scripts.ts'
 import { adviceFor } from './utilities/lacking.ts'
 import { LISTING } from './utilities/listing.ts'
@@ -22,6 +22,7 @@ import { sed } from './utilities/sed.ts'
 import { becoming, STARTERS, type Starter } from './utilities/starters.ts'
 import { TEXT } from './utilities/text.ts'
 import { WAITERS } from './utilities/waiters.ts'
+import { wget } from './utilities/wget.ts'
 
 /** The import makes the program start with psycopg already loaded. */
 const PSQL = 'import psycopg; from faultline.program import psql; raise SystemExit(psql.main())'
@@ -36,7 +37,8 @@ const UTILITIES = new Map<string, Starter | Utility>(
     ...FILES,
     ...LISTING,
     ...TEXT,
-    ...HTTP,
+    curl: (call: Call) => curl(call),
+    wget,
     ...CLIENTS,
     ...STARTERS,
     ...WAITERS,
@@ -58,11 +60,18 @@ const UTILITIES = new Map<string, Starter | Utility>(
 
 /** A machine that runs one command. */
 export const newMachine = (boot: Boot, disk: UseDisk): Machine =>
-  new Machine(boot, disk, (machine, task) => {
-    const fds = new Map([Stream.empty(), machine.terminal('stdout'), machine.terminal('stderr')].entries())
-    const { argv, env, cwd } = boot
-    return execute(new Call(argv, { machine, task, env, cwd, fds, place: { file: null, line: 1 }, depth: 0 }))
-  })
+  new Machine(boot, disk, (machine, task) => execute(new Call(boot.argv, firstContext(machine, task))))
+
+/** What a machine's first process starts with. */
+export function firstContext(
+  machine: Machine,
+  task: Task,
+  hostCommand: Context['hostCommand'] = () => undefined,
+): Context {
+  const fds = new Map([Stream.empty(), machine.terminal('stdout'), machine.terminal('stderr')].entries())
+  const { env, cwd } = machine.boot
+  return { machine, task, env, cwd, fds, place: { file: null, line: 1 }, depth: 0, hostCommand }
+}
 
 /** `poetry run ./start.sh` runs the script, because a lab has only one environment for Python. */
 const withoutRunner = (argv: readonly string[]): readonly string[] =>
@@ -80,13 +89,15 @@ export function needsShell(argv: readonly string[], paths: readonly string[]): b
 }
 
 /** Turns a process into a command: a script of the project, a utility, or else a Python program. */
-function* execute(call: Call): Run {
+export function* execute(call: Call): Run {
   if (call.context.depth > SHELL_LIMITS.depth)
-    throw new OverLimit(
+    throw new RecursionLimit(
       `nests more than ${SHELL_LIMITS.depth} functions and scripts. Do they call each other without end?`,
     )
   call.context.task.name = call.name
   return yield* call.run(() => {
+    const hosted = call.context.hostCommand(call.name)
+    if (hosted) return hosted(call)
     const meant = withoutRunner(call.argv)
     if (meant !== call.argv && needsShell(meant, [])) return execute(becoming(call, meant))
     const program = call.argv[0]!

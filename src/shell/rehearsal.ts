@@ -1,13 +1,14 @@
 import { newMachine } from './execute.ts'
 import type { Disk } from './system/disk.ts'
 import type { Boot, Event, Launch, Place, Request, ScriptText } from './system/messages.ts'
+import type { Limitation } from './system/errors.ts'
 
 export interface Rehearsal {
   /** The Python programs, in the order in which they start. */
   programs: Launch[]
   scripts: ScriptText[]
   /** What a lab cannot do as the real commands would. */
-  complaints: { message: string; place: Place | null }[]
+  complaints: (Limitation & { place: Place | null })[]
   /** How the command has ended; null if it would go on, or wait for ever. */
   exit: Extract<Request, { kind: 'exit' }> | null
   /** The last thing that it wrote to its standard error. */

@@ -53,6 +53,7 @@ const DOCUMENTS = [
 
 const BASH = String.raw`
 set -o errexit -o pipefail -o nounset; false | true || echo failed; set -euo pipefail; false | true; echo never
+set -o pipefail; (exit 3) | (exit 4) | true; echo $?
 [[ $PORT == 8* && -n $SPACED ]] && echo a; [[ $EMPTY || ( a < b ) ]] && echo b; [[ $PORT == "8*" ]] || echo c; [[ ! -f none && PORT -gt 1 ]] && echo d; [[ db:5432 =~ ^([a-z]+):([0-9]+)$ ]] && echo %{BASH_REMATCH[2]}
 args=(a "b c"); args+=(--port "$PORT"); printf '[%s]' "%{args[@]}" %{#args[@]} %{args[1]} "%{@:2}" "%{args[*]}"; f() { local list=(x y); echo %{list[1]}; }; f
 x=Hello.World; echo %{x,,} %{x^^} %{x/o/0} %{x//o} %{x:1:3} %{x: -2} %{x/#H/J}; n=PORT; echo %{!n}; x+=!; echo $x

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { newMachine } from '../../src/shell/execute.ts'
 import { Disk } from '../../src/shell/system/disk.ts'
 import type { Boot } from '../../src/shell/system/messages.ts'
+import { limitationText } from '../../src/shell/system/errors.ts'
 
 export interface Ran {
   code: number | null
@@ -37,7 +38,7 @@ export function ours(argv: string[], files: Record<string, string> = {}, more: P
     ran.seconds = now / 1e9
     for (const request of machine.advance(now, [])) {
       if (request.kind === 'stdout' || request.kind === 'stderr') ran[request.kind] += request.text
-      if (request.kind === 'problem') ran.problems.push(`${request.place?.line}: ${request.message}`)
+      if (request.kind === 'problem') ran.problems.push(`${request.place?.line}: ${limitationText(request)}`)
       if (request.kind === 'exit') ran.code = request.code
       if (request.kind === 'exit' && request.limit) ran.problems.push(request.limit)
     }

@@ -1,5 +1,5 @@
 import { isRecord } from '../../lib/is-record.ts'
-import { parsePath, valuesAt } from './jsonpath.ts'
+import { parseJsonPath, selectJsonPath, type Step } from '../../lib/jsonpath.ts'
 import { patternOf } from './pattern.ts'
 import { isEqual, numberOf } from './python-values.ts'
 
@@ -130,3 +130,11 @@ function isPattern(pattern: unknown): boolean {
     return false
   }
 }
+
+/** Returns null for an invalid path, and for slices and filters, which Chaos Toolkit's library writes differently. */
+export function parsePath(path: string): Step[] | null {
+  const steps = path.trim().startsWith('$') ? parseJsonPath(path.trim().slice(1)) : null
+  return steps?.some(({ kind }) => kind === 'slice' || kind === 'filter') ? null : steps
+}
+
+export const valuesAt = (path: string, value: unknown): unknown[] => selectJsonPath(parsePath(path) ?? [], value)

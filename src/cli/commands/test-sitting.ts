@@ -25,7 +25,10 @@ export async function testSitting(
 ): Promise<number> {
   const { name, bytes } = await fileAt(place)
   const read = readSitting(bytes)
-  if ('problem' in read) throw new UsageError(`${name} is not graded: ${read.problem}. ${wayOut(read.problem)}`)
+  if ('problem' in read)
+    throw new UsageError(
+      `${name} is not graded: ${read.problem}. ${read.isNewer ? 'Update Faultline.' : GIVE_THE_FILE}`,
+    )
   const editions = await editionsOf(lesson, courseDir)
   const replay = await replayOf(lesson, { [SITTING_FILE]: read.text }, world, editions).catch((error: unknown) => {
     throw error instanceof UsageError
@@ -46,8 +49,6 @@ export async function testSitting(
 }
 
 const GIVE_THE_FILE = 'Give the file that "Save the sitting" has made.'
-
-const wayOut = (problem: string): string => (problem.includes('newer version') ? 'Update Faultline.' : GIVE_THE_FILE)
 
 /** `place` is the file itself, under any name, or a folder or a zip that holds it. */
 async function fileAt(place: string): Promise<{ name: string; bytes: Uint8Array }> {

@@ -109,7 +109,7 @@ export class Symptoms {
       ]
     })
     return {
-      findings: [...findings, ...[...this.#notes].flatMap(differenceIn)],
+      findings: [...findings, ...[...this.#notes].flatMap((note) => differenceIn(note, this.#lab))],
       working: all.flatMap(({ service, failure }) => (failure === null ? service.name : [])),
     }
   }

@@ -44,9 +44,7 @@ function joined(service: LabService, text: string, files: LabFiles): ShellStep[]
   const argv = ['sh', '-ec', text]
   const copies = [...copiesOf(service), ...mountedIn(volumes)]
   const { remarks } = readCommand(argv, { files, copies, folders, environment, cwd, image: shellImage }, { line: 1 })
-  const wrong =
-    remarks.find(({ kind }) => kind === 'error') ??
-    remarks.find(({ message }) => message.startsWith('there is no file'))
+  const wrong = remarks.find(({ kind }) => kind === 'error') ?? remarks.find(({ isMissingFile }) => isMissingFile)
   if (wrong) {
     const { place, message, help } = wrong
     throw new BeforeProblem(`${place.from ? `${place.from.file}:${place.line}: ` : ''}${message}. ${help}`)

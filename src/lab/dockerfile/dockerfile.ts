@@ -5,7 +5,7 @@ import { joined } from '../paths.ts'
 import type { Problems } from '../problems.ts'
 import { readyIn, servesWsgi } from '../images/fastapi-images.ts'
 import { imageProblem } from '../images/supported.ts'
-import { madeBy } from './run-lines.ts'
+import { effectsOf } from './run-lines.ts'
 
 /**
  * The parts of a Dockerfile that matter to a lab: where the project's files are, and what a container starts. Commands
@@ -174,7 +174,7 @@ function read(instruction: Instruction, stage: Stage, stages: Stage[], context: 
       stage.interrupts = /^(SIGINT|2)$/.test(rest)
       return
     case 'RUN': {
-      const { folders, unknown, installs, protoc } = madeBy(
+      const { folders, unknown, installs, protoc } = effectsOf(
         jsonWords(rest)?.map(quoted).join(' ') ?? expand(rest, variables),
         stage.cwd,
       )

@@ -1,12 +1,13 @@
 import type { Files } from '../../contract/files.ts'
 import type { BuildStep, Layer } from '../../contract/image.ts'
-import { splitWords } from '../../lib/shell-split.ts'
 import type { Variables } from '../compose/interpolate.ts'
 import { joined } from '../paths.ts'
 import { declare, expand, jsonWords, pairsIn, PATH, SHELL, splitFlags, wordsOf } from './dockerfile.ts'
 import type { Instruction } from './instructions.ts'
 import { contentsOf, copiedFrom, keyOf, pathsAt, type Tree } from './layer-files.ts'
-import { commandsIn, madeBy } from './run-lines.ts'
+import { effectsOf } from './run-lines.ts'
+import { pipelinesIn } from './run-commands.ts'
+import { shellQuote } from '../../lib/shell-quote.ts'
 
 /** A stage of a Dockerfile, after the instructions so far. */
 export interface BuildStage {
@@ -206,12 +207,13 @@ function mayHoldPackages(sources: string[], other: BuildStage): boolean {
 function run(instruction: Instruction, stage: BuildStage, stages: BuildStage[], build: Build): void {
   const { rest, line, heredocs } = instruction
   const written = [splitFlags(rest)[1], ...(heredocs === undefined ? [] : [heredocs])].join('\n')
-  const script = jsonWords(written)?.join(' ') ?? expand(written.replaceAll('\\\n', ' '), variablesOf(stage))
+  const script =
+    jsonWords(written)?.map(shellQuote).join(' ') ?? expand(written.replaceAll('\\\n', ' '), variablesOf(stage))
   const mounts = valuesOf('mount', rest).map((mount) => mountedBy(mount, stage, stages, build))
   const mounted: Tree = new Map(mounts.flatMap(({ tree }) => [...tree]))
   checkUser(stage, stage.userLine)
   const deleted = followCommands(script, line, stage, mounted)
-  const installs = madeBy(script, stage.cwd).installs.length > 0
+  const installs = effectsOf(script, stage.cwd).installs.length > 0
   const inputs = [rest, heredocs, variablesOf(stage), stage.user, stage.shell, contentsOf(mounted, build.files)]
   addStep(stage, instruction, [...inputs, mounts.map(({ key }) => key)], installs)
   stage.runKey = stage.key
@@ -243,8 +245,8 @@ function followCommands(script: string, line: number, stage: BuildStage, mounted
   const deleted: string[] = []
   const fail = (message: string, help: string): number => stage.problems.push({ line, message, help })
   let cwd = stage.cwd
-  for (const command of commandsIn(script)) {
-    const [program = '', ...words] = splitWords(command).words
+  for (const { text: command, program, words: argv } of (pipelinesIn(script) ?? []).flat()) {
+    const words = argv.slice(1)
     const paths = words.filter((word) => !word.startsWith('-')).map((word) => joined(cwd, word))
     if (program === 'cd') cwd = paths[0] ?? cwd
     if (program === 'rm') deleted.push(...paths.flatMap((path) => pathsAt(stage.tree, path)))

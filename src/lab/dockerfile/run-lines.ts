@@ -1,9 +1,9 @@
 import type { ProtocRun } from '../../contract/lab.ts'
-import { splitWords } from '../../lib/shell-split.ts'
 import { joined } from '../paths.ts'
+import { pipelinesIn, type RunCommand } from './run-commands.ts'
 
 /** The results of a Dockerfile's RUN lines, except programs and packages. A lab does not run these lines. */
-export interface Made {
+export interface RunEffects {
   /** Folders made by mkdir. */
   folders: string[]
   /** Commands that may have created files. */
@@ -15,7 +15,7 @@ export interface Made {
 }
 
 /** Commands that install something or change a file's owner. A lab has the packages already, and no other users. */
-const INSTALLS = new Set([
+const HARMLESS = new Set([
   'apt',
   'apt-get',
   'apk',
@@ -63,7 +63,6 @@ const INSTALLS = new Set([
   'sleep',
   'test',
   '[',
-  '[[',
   'command',
   'exit',
   'hash',
@@ -73,56 +72,55 @@ const INSTALLS = new Set([
   'sh',
 ])
 
-/** Matches `pip install`, `uv sync` and the like, with options and preceding variables. */
+/** Matches `pip install`, `uv sync` and the like, with options. */
 const PACKAGES =
-  /^(sudo )?([A-Za-z_]\w*=\S* )*(\S*\/)?(python[\d.]* -m )?((uv(?! (?:python|tool) )|pip[\d.]*|poetry|pdm|pipenv)( \S+)*? (install|sync)\b|pip-sync\b)/
+  /^(\S*\/)?(python[\d.]* -m )?((uv(?! (?:python|tool) )|pip[\d.]*|poetry|pdm|pipenv)( \S+)*? (install|sync)\b|pip-sync\b)/
 
-/** What stands around commands: `if [ "$DEV" = true ]; then poetry install; else ...; fi` */
-const KEYWORDS = /^(?:(?:if|elif|then|else|while|until|do|[!({]) )+|^(?:fi|done|esac|[)}]|for .*)$/
+const PROTOC = /^grpc[_.]tools\.protoc$/
+const BEFORE_PROTOC = /^(?:(?:uv|poetry|pdm|pipenv) run )?(?:\S*\/)?python[\d.]* -m$/
 
-/** Matches a call of protoc whose arguments need no shell, except for its wildcards. */
-const PROTOC = /^(?:(?:uv|poetry|pdm|pipenv) run )?(?:\S*\/)?python[\d.]* -m grpc[_.]tools\.protoc ([^$`|<>]*)$/
-
-export function madeBy(run: string, cwd: string): Made {
-  const made: Made = { folders: [], unknown: [], installs: [], protoc: [] }
+export function effectsOf(run: string, cwd: string): RunEffects {
+  const effects: RunEffects = { folders: [], unknown: [], installs: [], protoc: [] }
+  const script = run.replace(/^(--\S+\s+)+/, '')
+  const pipelines = pipelinesIn(script)
+  if (pipelines === null) return { ...effects, unknown: [script.replace(/\s+/g, ' ')] }
   let folder = cwd
-  for (const command of commandsIn(run.replace(/^(--\S+\s+)+/, ''))) {
-    const words = command.split(' ').filter((word) => !/^(sudo|[A-Za-z_]\w*=.*)$/.test(word))
-    const program = (words[0] ?? '').replace(/^.*\//, '')
-    if (PACKAGES.test(command)) made.installs.push(command.split(' '))
+  for (const pipeline of pipelines) {
+    const first = pipeline[0]!
+    const { program, words } = first
+    effects.installs.push(...pipeline.map((one) => one.words).filter((one) => PACKAGES.test(one.join(' '))))
     if (program === 'cd') folder = joined(folder, words[1] ?? '')
-    const protoc = PROTOC.exec(command)?.[1]
-    if (protoc !== undefined) made.protoc.push({ cwd: folder, words: splitWords(protoc).words })
+    const protoc = pipeline.length === 1 ? protocArgumentsOf(first) : null
+    if (protoc !== null) effects.protoc.push({ cwd: folder, words: protoc })
     else if (program === 'mkdir')
-      made.folders.push(
+      effects.folders.push(
         ...words
           .slice(1)
           .filter((word) => /^[\w./-]+$/.test(word) && !word.startsWith('-'))
           .map((word) => joined(folder, word)),
       )
-    else if (!installs(program, words, command)) made.unknown.push(command)
+    else if (!isHarmless(pipeline)) effects.unknown.push(pipeline.map(({ text }) => text).join(' | '))
   }
-  return made
+  return effects
 }
 
-/** The simple commands of a line, including those within `sh -c "..."`. */
-export function commandsIn(script: string): string[] {
-  return (script.match(/(?:"(?:[^"\\]|\\.)*"|'[^']*'|\\.|[^;\n&|]|&(?!&)(?<!&&)|\|(?!\|)(?<!\|\|))+/gs) ?? []).flatMap(
-    (one) => {
-      const command = one.trim().replace(/\s+/g, ' ').replace(KEYWORDS, '')
-      const inner = /^(?:\S*\/)?(?:ba)?sh -\w*c (["'])(.*)\1$/.exec(command)?.[2]
-      return inner === undefined ? command || [] : commandsIn(inner.replaceAll('\\"', '"'))
-    },
-  )
+/** Returns null unless the command calls protoc, with arguments that need no shell except for their wildcards. */
+function protocArgumentsOf({ words, writesFile }: RunCommand): string[] | null {
+  const at = words.findIndex((word) => PROTOC.test(word))
+  const args = words.slice(at + 1)
+  const isPlain = !writesFile && !args.some((word) => word.includes('$'))
+  return at > 0 && BEFORE_PROTOC.test(words.slice(0, at).join(' ')) && isPlain ? args : null
 }
 
-function installs(program: string, words: readonly string[], command: string): boolean {
-  const writes = />(?!\s*\/dev\/|&)/.test(command.replace(/2>/g, ''))
+/** Whether a pipeline creates nothing that the services could miss. */
+function isHarmless(pipeline: RunCommand[]): boolean {
+  const { program, words, text } = pipeline[0]!
+  const writes = pipeline.some(({ writesFile }) => writesFile)
   // `curl ... | sh` is an installer. Any other download creates a file.
-  if (program === 'curl' || program === 'wget') return /\|/.test(command)
+  if (program === 'curl' || program === 'wget') return pipeline.length > 1
   if (/^python[\d.]*$/.test(program))
     return words[1] === '-m' && /^(pip|venv|compileall|ensurepip|poetry|uv)$/.test(words[2] ?? '')
-  if (program === 'sed') return command.includes('\\r')
-  if (program === 'echo' || program === 'printf') return !writes
-  return program === '' || (INSTALLS.has(program) && !writes)
+  if (program === 'sed') return text.includes('\\r')
+  if (program === 'echo' || program === 'printf' || program === 'yes') return !writes
+  return program === '' || (HARMLESS.has(program) && !writes)
 }

@@ -34,7 +34,7 @@ export async function examine(files: Files, resolvePackages: ResolvePackages): P
   const findings = [
     ...blockers,
     ...own.flatMap((service, i) => (packages[i] ? packageFindings(packages[i], linesOf([service], files)) : [])),
-    ...(lab.notes ?? []).flatMap(differenceIn),
+    ...(lab.notes ?? []).flatMap((note) => differenceIn(note, lab)),
     ...clusterFindings(files, lab, problems.length === 0),
     ...unsupportedCalls(linesOf(own, files)),
   ]
@@ -52,12 +52,9 @@ const findingOf = ({ file, line, message, help }: SourceProblem): Finding => ({
 
 export const sentence = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`)
 
-/** Notes that only say how the project was found. */
-const NO_DIFFERENCE = /^There is no \S+: |is this project's Compose file$/
-
-/** Converts a lab's note, which may begin with its place. */
-export function differenceIn(note: string): Finding[] {
-  if (NO_DIFFERENCE.test(note)) return []
+/** Converts a lab's note, which may begin with FILE:LINE. */
+export function differenceIn(note: string, { discoveryNotes = [] }: Lab): Finding[] {
+  if (discoveryNotes.includes(note)) return []
   const [, file, line, message = note] = /^(\S*(?:\.\w+|Dockerfile))(?::(\d+))?: ([^]*)/.exec(note) ?? []
   const place = { ...(file === undefined ? {} : { file }), ...(line === undefined ? {} : { line: Number(line) }) }
   return [{ kind: 'difference', ...place, message: sentence(message), wayOut: '' }]

@@ -13,7 +13,7 @@ export interface Declared {
   /** Version constraints by package name. They apply only if the package is needed. */
   constraints: Map<string, string>
   /** Lines that name a package in a way that is not supported here. */
-  unread: { place: Place; message: string }[]
+  unread: { place: Place; message: string; isSyntaxError?: true }[]
   /** Folders in the container with the project's own packages, which are installed as well. */
   own: string[]
   /** The packages of which a comment asks for the sandbox's version, with its place; '' stands for all of them. */

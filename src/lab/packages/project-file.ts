@@ -64,6 +64,7 @@ function tableIn(text: string, path: string, declared: Declared): Table {
     declared.unread.push({
       place: { file: path, line: error.line },
       message: `not valid TOML: ${error.message.split('\n')[0]}`,
+      isSyntaxError: true,
     })
     return {}
   }

@@ -113,7 +113,7 @@ function readInstall(
     return readLocks(files, folder, declared)
   }
   const rest = words.slice(at + 1)
-  if (rest.some((word) => /^["']?\.(\[|\/?["']?$)/.test(word))) installSelf()
+  if (rest.some((word) => /^\.(\[|\/?$)/.test(word))) installSelf()
   while (rest.length > 0) {
     const word = rest.shift()!
     const [, option, value] = /^(-r|-c|--requirement|--constraint)(?:=?(.+))?$/.exec(word) ?? []
@@ -125,9 +125,7 @@ function readInstall(
     } else if (WITH_VALUE.has(word)) rest.shift()
     else if (word === '-e' || word === '--editable')
       take(files, asFolder(rest.shift() ?? '.', folder), { file, line }, declared)
-    // Without quotes, a shell treats what follows > as a file name.
-    else if (/^["'\w./]/.test(word))
-      take(files, asFolder(/^["']/.test(word) ? word : word.replace(/[<>|&].*$/, ''), folder), { file, line }, declared)
+    else if (/^[\w./]/.test(word)) take(files, asFolder(word, folder), { file, line }, declared)
   }
 }
 
@@ -143,4 +141,4 @@ function memberIn(files: Files, words: readonly string[]): string | null {
 }
 
 /** Converts a word with `.`, the folder in the container, to a path from the project's root. */
-const asFolder = (word: string, folder: string): string => word.replace(/^(["']?)\.(?=$|\[|\/)/, `$1/${folder}`)
+const asFolder = (word: string, folder: string): string => word.replace(/^\.(?=$|\[|\/)/, `/${folder}`)

@@ -34,7 +34,7 @@ function addOne(files: Files, service: LabService, text: string, builtIn: Readon
   const listed = asked.find(({ name }) => name === requirement.name)
   if (listed)
     throw new Error(`${listed.place.file}:${listed.place.line} already asks for ${listed.name}. Edit that line.`)
-  const broken = unread.find(({ message }) => message.startsWith('not valid TOML'))
+  const broken = unread.find(({ isSyntaxError }) => isSyntaxError)
   if (broken) throw new Error(`${broken.place.file}:${broken.place.line}: ${broken.message}. Correct that first.`)
 
   const { name, extras, specifier, marker } = requirement

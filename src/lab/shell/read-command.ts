@@ -30,6 +30,7 @@ export interface Remark {
   place: Place
   message: string
   help: string
+  isMissingFile?: true
 }
 
 interface CommandReading {
@@ -72,19 +73,24 @@ export function readCommand(
     return file === null ? place : { line: at!.line, from: { file, base: '' } }
   }
   const remarks = scripts.flatMap((script) => remarksOn(script, (line) => placeOf({ file: script.file, line })))
-  if (exit?.limit?.includes('without end') && programs.length === 0)
+  if (exit?.isRecursion && programs.length === 0)
     remarks.push({
       kind: 'error',
       place,
       message: 'scripts call each other endlessly',
       help: 'Remove one of these calls.',
     })
-  for (const { message: text, place: at } of complaints) {
-    const [, message = text, help = ''] = /^(.*?)\. (?=[A-Z])(.*)$/s.exec(text) ?? []
+  for (const { message, help, isMissingFile, place: at } of complaints) {
     // A shell that has found no script to read.
     const isFatal = scripts.length === 0 && SHELLS.includes(nameOf(argv[0]!))
     if (!remarks.some((remark) => remark.message === message))
-      remarks.push({ kind: isFatal ? 'error' : 'lacking', place: placeOf(at), message, help })
+      remarks.push({
+        kind: isFatal ? 'error' : 'lacking',
+        place: placeOf(at),
+        message,
+        help,
+        ...(isMissingFile && { isMissingFile }),
+      })
   }
   return { programs: programs.map((one) => ({ argv: one.argv, cwd: one.cwd, environment: one.env })), remarks }
 }

@@ -1,12 +1,13 @@
 import { crc32 } from 'node:zlib'
 import { strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate'
 import { entryName, type Entry, type Selection } from './entries.ts'
+import { listRecords, type ZipRecord } from '../../lib/zip.ts'
 
 const STORED = 0
 const DEFLATED = 8
 
 export function unzip(zip: Buffer, { wants }: Pick<Selection, 'wants'>): Entry[] {
-  const records = directoryOf(zip)
+  const records = recordsOf(zip)
   const checksums = new Map<string, number | undefined>()
   let index = 0
   const filter = ({ name: raw, originalSize, compression }: UnzipFileInfo): boolean => {
@@ -25,20 +26,13 @@ export function unzip(zip: Buffer, { wants }: Pick<Selection, 'wants'>): Entry[]
   })
 }
 
-/**
- * Reads two fields of the central directory that fflate ignores: without them, an encrypted or damaged file would
- * unpack to garbage. Source: https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT, 4.3.12
- */
-function directoryOf(zip: Buffer): { isEncrypted: boolean; checksum: number }[] {
-  const end = zip.lastIndexOf('PK\x05\x06', -22)
-  if (end < 0) throw new Error('it is incomplete')
-  const records = []
-  let at = zip.readUInt32LE(end + 16)
-  while (at + 46 <= zip.length && zip.readUInt32LE(at) === 0x02014b50) {
-    records.push({ isEncrypted: (zip.readUInt16LE(at + 8) & 1) === 1, checksum: zip.readUInt32LE(at + 16) })
-    at += 46 + zip.readUInt16LE(at + 28) + zip.readUInt16LE(at + 30) + zip.readUInt16LE(at + 32)
+/** fflate ignores passwords and checksums: without these records, such a file would unpack to garbage. */
+function recordsOf(zip: Buffer): ZipRecord[] {
+  try {
+    return listRecords(zip)
+  } catch (cause) {
+    throw new Error('it is incomplete', { cause })
   }
-  return records
 }
 
 /** Makes a zip whose bytes depend only on the files. fflate writes local time, so the date is a local one. */

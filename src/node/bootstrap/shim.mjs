@@ -16,7 +16,10 @@ export function ensureShim() {
     return
   }
   fs.chmodSync(launcher, 0o755)
-  write(path.join(folder, 'faultline'), "#!/usr/bin/env node\nawait import('../../bin/faultline.mjs')\n")
+  write(
+    path.join(folder, 'faultline'),
+    `#!/usr/bin/env node\nawait import(${JSON.stringify(path.relative(folder, launcher))})\n`,
+  )
 }
 
 /** @param {string} file @param {string} text */

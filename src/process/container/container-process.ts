@@ -17,6 +17,7 @@ import { isMounted, leftOf, listingOf, type Listing } from './file-sync.ts'
 import { Program, type ProgramCheckpoint } from './program.ts'
 import { Session, type SessionState } from './session.ts'
 import { isNetworkOutput, SocketTable, type SocketTableState } from './socket-table.ts'
+import { limitationText } from '../../shell/system/errors.ts'
 
 /** The names of the sessions: the service's own command, and the health check that is running. */
 const [MAIN, CHECK] = ['main', 'check']
@@ -171,7 +172,8 @@ export class ContainerProcess implements Process {
       if (request.signal !== 'SIGKILL') program?.give({ kind: 'signal', signal: request.signal })
       else if (program) this.#end(program, 128 + SIGNALS.SIGKILL)
     } else if (request.kind === 'problem') {
-      const { code, message, place } = request
+      const { code, place } = request
+      const message = limitationText(request)
       if (session === CHECK) this.#own.check!.lacks ??= message
       else
         this.#outputs.push({

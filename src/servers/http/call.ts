@@ -13,7 +13,9 @@ export interface OutgoingRequest {
   mostBody?: number
 }
 /** `isRefused`: nobody listens there. */
-export type Outcome = { status: number; headers: Head['headers']; body: string } | { error: string; isRefused?: true }
+export type Outcome =
+  | { status: number; headers: Head['headers']; body: string }
+  | { error: string; isRefused?: true; isTimeout?: true }
 
 /**
  * Requests of a simulated server's own, by their connections, as plain data. `what`: what it wants to know again when
@@ -106,7 +108,9 @@ export function callClosed<T>(io: ServerIo, calls: Calls<T>, fd: number): Ended<
 
 export function callTimedOut<T>(io: ServerIo, calls: Calls<T>, { late }: CallTimeout): Ended<T> | null {
   const one = calls.get(late)
-  return one ? end(io, calls, late, { error: `${errorOf(one.request)}: context deadline exceeded` }) : null
+  return one
+    ? end(io, calls, late, { error: `${errorOf(one.request)}: context deadline exceeded`, isTimeout: true })
+    : null
 }
 
 function end<T>(io: ServerIo, calls: Calls<T>, fd: number, outcome: Outcome): Ended<T> {

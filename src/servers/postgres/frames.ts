@@ -104,15 +104,22 @@ export function errorIn(output: Uint8Array[]): string | null {
 /** Whether a server's output ends with its request for the rows of a COPY. */
 export const asksForRows = (output: Uint8Array[]): boolean => [...messagesIn(output)].at(-1)?.[0] === 'G'
 
-/** The first column of the rows in a server's output. */
-export function firstColumn(output: Uint8Array[]): string[] {
-  const found: string[] = []
+/** The rows in a server's output. NULL is ''. */
+export function rowsIn(output: Uint8Array[]): string[][] {
+  const rows: string[][] = []
   for (const [type, body] of messagesIn(output)) {
     if (type !== 'D') continue
-    const size = new DataView(body.buffer, body.byteOffset).getInt32(2)
-    found.push(new TextDecoder().decode(body.subarray(6, 6 + Math.max(size, 0))))
+    const view = new DataView(body.buffer, body.byteOffset)
+    let end = 2
+    rows.push(
+      Array.from({ length: view.getInt16(0) }, () => {
+        const start = end + 4
+        end = start + Math.max(view.getInt32(end), 0)
+        return new TextDecoder().decode(body.subarray(start, end))
+      }),
+    )
   }
-  return found
+  return rows
 }
 
 /** The packet with which a client signs in. */

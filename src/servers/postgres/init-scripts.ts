@@ -2,13 +2,13 @@ import { messageOf } from '../../lib/error-message.ts'
 import { EntryPointError, type Setup } from './entry-point.ts'
 import { runPsql, type PsqlInput, type Terminal } from './psql.ts'
 import type { PostgresServer } from './server.ts'
-import { psqlCalls } from './shell-script.ts'
+import { runShellScript, textAt } from './shell-script.ts'
+import { absolute, Disk } from '../../shell/system/disk.ts'
 
 const SCRIPTS = '/docker-entrypoint-initdb.d/'
-const decoder = new TextDecoder()
 
 /** The container in which the scripts run. */
-interface Container extends Omit<Terminal, 'read'> {
+interface Container extends Omit<Terminal, 'read' | 'print'> {
   files: ReadonlyMap<string, Uint8Array>
   env: Readonly<Record<string, string>>
   /** Reports where a lab treats a script differently from the image. */
@@ -30,7 +30,9 @@ const entriesOf = (paths: Iterable<string>): string[] =>
 export async function runInitScripts(server: PostgresServer, setup: Setup, container: Container): Promise<void> {
   const { user, database } = setup
   const env = { ...container.env, POSTGRES_USER: user, POSTGRES_DB: database, POSTGRES_PASSWORD: setup.password }
-  const terminal: Terminal = { ...container, read: (path) => textOf(container.files, path) }
+  const disk = new Disk({}, 0)
+  for (const [path, bytes] of container.files) disk.place(absolute('/', path), disk.file(bytes))
+  const terminal: Terminal = { ...container, read: (path) => textAt(disk, absolute('/', path)), print() {} }
   for (const path of entriesOf(container.files.keys())) {
     const bytes = container.files.get(path)
     const isScript = bytes !== undefined && /\.(sh|sql|sql\.gz)$/.test(path)
@@ -39,54 +41,18 @@ export async function runInitScripts(server: PostgresServer, setup: Setup, conta
       container.warn(`${path} was not run: a lab unpacks only gzip. Store it as .sql or .sql.gz.`)
     if (!isScript) continue
     if (path.endsWith('.sh')) {
-      await runShellScript(server, path, env, terminal, container.warn)
+      await runShellScript(path, {
+        ...container,
+        disk,
+        env,
+        psql: (call, own) => runPsql(server, call, { ...terminal, ...own }, path),
+      })
       continue
     }
     const input: PsqlInput = path.endsWith('.gz') ? { script: await gunzip(path, bytes) } : { file: path }
     const call = { user, database, inputs: [input], variables: { ON_ERROR_STOP: '1' }, env }
     if ((await runPsql(server, call, terminal, path)) !== 0) throw new EntryPointError('')
   }
-}
-
-/**
- * The image runs an executable script by itself, and any other inside its entry point, where each failure is the end.
- * A lab's files have no modes, so a script counts as executable if it begins with `#!`.
- */
-async function runShellScript(
-  server: PostgresServer,
-  path: string,
-  env: Record<string, string>,
-  terminal: Terminal,
-  warn: Container['warn'],
-): Promise<void> {
-  const script = terminal.read(path)!
-  const calls = psqlCalls(script, env)
-  if (!calls)
-    return warn(
-      `${path} was not run: a lab's PostgreSQL has no shell, and understands scripts that only call psql. ` +
-        'Write its statements into a .sql file beside it.',
-    )
-  const isExecutable = script.startsWith('#!')
-  for (const call of calls) {
-    if ((await runPsql(server, call, terminal, path)) === 0) continue
-    if ((call.endsOnFailure ?? !isExecutable) || call.isLast) throw new EntryPointError('')
-    if (call.endsOnFailure === undefined)
-      warn(
-        `A call of psql in ${path} has failed, and the script goes on. In Docker it does so only if the file is ` +
-          'executable. Write `set -e` at its top to stop in any case.',
-      )
-  }
-}
-
-/** The working directory is the root. */
-function textOf(files: Container['files'], path: string): string | null {
-  const parts: string[] = []
-  for (const name of path.split('/')) {
-    if (name === '..') parts.pop()
-    else if (name !== '' && name !== '.') parts.push(name)
-  }
-  const bytes = files.get(`/${parts.join('/')}`)
-  return bytes ? decoder.decode(bytes) : null
 }
 
 async function gunzip(path: string, bytes: Uint8Array): Promise<string> {

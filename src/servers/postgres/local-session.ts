@@ -1,5 +1,5 @@
 import type { Backend } from './backend.ts'
-import { asksForRows, copyMessages, errorIn, firstColumn, queryMessage, startupMessage } from './frames.ts'
+import { asksForRows, copyMessages, errorIn, rowsIn, queryMessage, startupMessage } from './frames.ts'
 import type { PostgresServer } from './server.ts'
 
 interface SessionOptions {
@@ -37,9 +37,14 @@ export class LocalSession {
     return session
   }
 
-  /** Runs a statement to its end, and returns the first column of its rows. Throws its error. `rows`: for COPY FROM STDIN. */
-  run(sql: string, rows = ''): Promise<string[]> {
+  /** Runs a statement to its end, and returns its rows. Throws its error. `rows`: for COPY FROM STDIN. */
+  query(sql: string, rows = ''): Promise<string[][]> {
     return this.#say(queryMessage(sql), rows)
+  }
+
+  /** Does the same, but returns only the first column. */
+  async run(sql: string): Promise<string[]> {
+    return (await this.query(sql)).map(([first = '']) => first)
   }
 
   async close(): Promise<void> {
@@ -47,12 +52,12 @@ export class LocalSession {
     await this.#settle()
   }
 
-  async #say(message: Uint8Array, rows = ''): Promise<string[]> {
+  async #say(message: Uint8Array, rows = ''): Promise<string[][]> {
     this.#backend.take(message)
     await this.#settle()
     const output = this.#output.splice(0)
     const error = errorIn(output)
     if (error !== null) throw new Error(error)
-    return asksForRows(output) ? this.#say(copyMessages(rows)) : firstColumn(output)
+    return asksForRows(output) ? this.#say(copyMessages(rows)) : rowsIn(output)
   }
 }

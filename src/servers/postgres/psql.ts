@@ -25,6 +25,8 @@ export interface Terminal {
   /** Returns the text of a file, or null. */
   read(path: string): string | null
   log(text: string): void
+  /** Gets the rows of each statement. */
+  print(rows: string[][]): void
   /** Called before each statement, because a script can take seconds. */
   onWork(): void
 }
@@ -180,7 +182,9 @@ class Psql {
   async #send(sql: string, place: string, rows?: string): Promise<string[] | null> {
     this.#terminal.onWork()
     try {
-      return await this.#session!.run(sql, rows)
+      const result = await this.#session!.query(sql, rows)
+      this.#terminal.print(result)
+      return result.map(([first = '']) => first)
     } catch (error) {
       this.#terminal.log(`${place}ERROR:  ${messageOf(error)}\n`)
       return null

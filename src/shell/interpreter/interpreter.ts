@@ -11,7 +11,7 @@ import {
   type Pipeline,
 } from '../syntax/tree.ts'
 import { Call, type Descriptors } from '../system/call.ts'
-import { Exit, Failure, OverLimit, Unsupported } from '../system/errors.ts'
+import { Exit, Failure, RecursionLimit, Unsupported } from '../system/errors.ts'
 import { SHELL_LIMITS } from '../system/limits.ts'
 import type { Socket } from '../system/network.ts'
 import { Stream } from '../system/stream.ts'
@@ -76,7 +76,7 @@ export class Interpreter implements Evaluator {
     } catch (error) {
       if (!(error instanceof ShellProblem)) throw error
       shell.place = file === undefined ? before : { file, line: error.line }
-      shell.machine.tell(`${error.message}. ${error.help}`, shell.place)
+      shell.machine.report({ message: error.message, help: error.help }, shell.place)
       shell.complain(error)
       throw new Exit(2)
     }
@@ -90,7 +90,7 @@ export class Interpreter implements Evaluator {
 
   *#deeper(run: Run): Run {
     if (++this.shell.depth > SHELL_LIMITS.depth)
-      throw new OverLimit(
+      throw new RecursionLimit(
         `nests more than ${SHELL_LIMITS.depth} functions and scripts. Do they call each other without end?`,
       )
     try {
@@ -231,7 +231,7 @@ export class Interpreter implements Evaluator {
         : this.#compound(command, isLast)
     } catch (error) {
       if (!(error instanceof Failure)) throw error
-      if (error instanceof Unsupported) shell.machine.tell(error.message, shell.place)
+      if (error instanceof Unsupported) shell.machine.report(error.limitation, shell.place)
       shell.complain(error)
       return shell.dialect === 'dash' ? 2 : 1
     } finally {
@@ -301,7 +301,7 @@ export class Interpreter implements Evaluator {
   *run(argv: readonly string[], isLast = false): Run {
     const { shell } = this
     const call = shell.call(argv)
-    const builtin = BUILTINS.get(argv[0]!)
+    const builtin = shell.hostCommand(argv[0]!) ? undefined : BUILTINS.get(argv[0]!)
     if (builtin) {
       const status = yield* call.run(() => builtin(call, this))
       yield* until(() => !call.stream(1).isFull)

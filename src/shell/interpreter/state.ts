@@ -30,6 +30,7 @@ export class ShellState {
   readonly dialect: Dialect
   /** Turns a process into a command. */
   readonly execute: (call: Call) => Run
+  readonly hostCommand: Context['hostCommand']
   variables = new Map<string, Variable>()
   functions = new Map<string, { body: Command; file: string | null }>()
   /** For each function that runs: what its local variables hide. */
@@ -56,11 +57,16 @@ export class ShellState {
   place: Place
   startedAt: number
 
-  constructor({ machine, task, env, cwd, fds, place, depth }: Context, dialect: Dialect, execute: (call: Call) => Run) {
+  constructor(
+    { machine, task, env, cwd, fds, place, depth, hostCommand }: Context,
+    dialect: Dialect,
+    execute: (call: Call) => Run,
+  ) {
     this.machine = machine
     this.task = task
     this.dialect = this.name = dialect
     this.execute = execute
+    this.hostCommand = hostCommand
     this.pid = task.pid
     this.cwd = cwd
     this.fds = fds
@@ -96,13 +102,13 @@ export class ShellState {
   }
 
   call(argv: readonly string[]): Call {
-    const { machine, task, cwd, fds, place, depth } = this
+    const { machine, task, cwd, fds, place, depth, hostCommand } = this
     const env = Object.fromEntries(
       [...this.variables].flatMap(([name, { value, isExported }]) =>
         isExported && typeof value === 'string' ? [[name, value]] : [],
       ),
     )
-    return new Call(argv, { machine, task, env, cwd, fds, place, depth })
+    return new Call(argv, { machine, task, env, cwd, fds, place, depth, hostCommand })
   }
 
   /** The value of a variable or a special parameter. */

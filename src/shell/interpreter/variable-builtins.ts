@@ -65,8 +65,11 @@ export function applyOptions(args: readonly string[], shell: ShellState, own = '
       const name = letter === 'o' ? (args[at++] ?? '') : letter
       const option = OPTIONS.get(name) ?? (name.length === 1 && `euxafCE${own}`.includes(name) ? name : null)
       if (option === null && !WITHOUT_EFFECT.test(name))
-        shell.machine.tell(
-          `a lab's shell has no option ${letter === 'o' ? '-o ' : '-'}${name}, and goes on without it. Leave it out.`,
+        shell.machine.report(
+          {
+            message: `a lab's shell has no option ${letter === 'o' ? '-o ' : '-'}${name}, and goes on without it`,
+            help: 'Leave it out.',
+          },
           shell.place,
         )
       if (option !== null) shell.options[sign === '-' ? 'add' : 'delete'](option)

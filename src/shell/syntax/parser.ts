@@ -234,9 +234,21 @@ class Parser extends WordParser {
   }
 
   #simple(line: number): Command {
-    const command: Script['commands'][number] = { kind: 'simple', line, assignments: [], words: [], redirects: [] }
+    const command: Script['commands'][number] = {
+      kind: 'simple',
+      line,
+      text: '',
+      assignments: [],
+      words: [],
+      redirects: [],
+    }
     const { assignments, words, redirects } = command
-    for (this.#blanks(); !this.peek(COMMAND_END); this.#blanks()) {
+    const start = this.at
+    const next = (): void => {
+      command.text = this.text.slice(start, this.at)
+      this.#blanks()
+    }
+    for (; !this.peek(COMMAND_END); next()) {
       if (this.#redirect(redirects)) continue
       const declaresArray = DECLARATIONS.includes(bareOf(words[0] ?? []) ?? '') && this.peek(/\w+=\(/y) !== null
       const assignment = words.length === 0 || declaresArray ? this.#assignment() : null

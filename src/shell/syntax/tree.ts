@@ -36,7 +36,8 @@ export interface Assignment {
 export type Command = { line: number; redirects: Redirect[] } & Form
 
 export type Form =
-  | { kind: 'simple'; assignments: Assignment[]; words: Word[] }
+  /** `text`: the command as it is written. */
+  | { kind: 'simple'; text: string; assignments: Assignment[]; words: Word[] }
   | { kind: 'group' | 'subshell'; body: List }
   | { kind: 'if'; branches: { condition: List; body: List }[]; otherwise: List }
   | { kind: 'while' | 'until'; condition: List; body: List }

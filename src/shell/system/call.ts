@@ -19,6 +19,8 @@ export interface Context {
   fds: Descriptors
   place: Place
   depth: number
+  /** Returns the command of that name that the shell's host provides. It hides a builtin or a utility. */
+  hostCommand(name: string): Utility | undefined
 }
 
 /** A command. It returns its exit status; nothing means 0. */
@@ -54,7 +56,7 @@ export class Call {
       return (typeof result === 'object' ? yield* result : result) ?? 0
     } catch (error) {
       if (!(error instanceof Failure)) throw error
-      if (error instanceof Unsupported) this.machine.tell(error.message, this.context.place)
+      if (error instanceof Unsupported) this.machine.report(error.limitation, this.context.place)
       this.err(`${this.name}: ${error.message}\n`)
       return error.status
     }

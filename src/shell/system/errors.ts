@@ -1,3 +1,12 @@
+/** A difference from a real container. `isMissingFile`: a script or a program of the project is not there. */
+export interface Limitation {
+  message: string
+  help: string
+  isMissingFile?: true
+}
+
+export const limitationText = ({ message, help }: Limitation): string => (help === '' ? message : `${message}. ${help}`)
+
 /** A command fails. The message goes to its standard error, after its name. */
 export class Failure extends Error {
   readonly status: number
@@ -9,8 +18,10 @@ export class Failure extends Error {
 
 /** The real command could do this, but a lab's cannot. */
 export class Unsupported extends Failure {
-  constructor(what: string, help = 'Write this step in another way, or as a Python script.', status = 2) {
-    super(`${what}. ${help}`, status)
+  readonly limitation: Limitation
+  constructor(message: string, help = 'Write this step in another way, or as a Python script.', status = 2) {
+    super(`${message}. ${help}`, status)
+    this.limitation = { message, help }
   }
 }
 
@@ -27,3 +38,6 @@ export class Exit extends Error {
 export class OverLimit extends Error {
   override readonly name = 'OverLimit'
 }
+
+/** The limit suggests that scripts or functions call each other endlessly. */
+export class RecursionLimit extends OverLimit {}

@@ -1,7 +1,7 @@
 import { SIGNALS, type Signal } from '../../contract/signals.ts'
 import { nextUint32, type Words } from '../../lib/random.ts'
 import { nsToMs, type Ns } from '../../lib/time.ts'
-import { Exit, Failure, OverLimit } from './errors.ts'
+import { Exit, Failure, OverLimit, RecursionLimit, type Limitation } from './errors.ts'
 import { SHELL_LIMITS } from './limits.ts'
 import type { Boot, Event, Launch, Place, Request, ScriptText, UseDisk } from './messages.ts'
 import { Network } from './network.ts'
@@ -31,7 +31,7 @@ export class Machine {
   onScript?: (script: ScriptText) => void
   readonly #entropy: Words
   readonly #programs = new Map<number, Program>()
-  readonly #told = new Set<string>()
+  readonly #reported = new Set<string>()
   #requests: Request[] = []
   #lastPid: number
   /** What has been used at this instant. */
@@ -77,7 +77,12 @@ export class Machine {
       if (!(error instanceof OverLimit || error instanceof RangeError)) throw error
       const reason = error instanceof OverLimit ? error.message : `is too large or too deeply nested (${error.message})`
       this.first.status = 137
-      this.#requests.push({ kind: 'exit', code: 137, limit: `its script ${reason}` })
+      this.#requests.push({
+        kind: 'exit',
+        code: 137,
+        limit: `its script ${reason}`,
+        ...(error instanceof RecursionLimit && { isRecursion: true }),
+      })
     }
     return this.#requests.splice(0)
   }
@@ -87,7 +92,8 @@ export class Machine {
       this.signal(this.first, event.signal)
       this.#settle()
       const advice = explainStop(this.first, [...this.tasks.values()], event.signal)
-      if (advice !== null) this.#requests.push({ kind: 'problem', code: 'signal', message: advice, place: null })
+      if (advice !== null)
+        this.#requests.push({ kind: 'problem', code: 'signal', message: advice, help: '', place: null })
     } else if (event.kind === 'output') this.#print(event)
     else if (event.kind !== 'ended') this.network.deliver(event)
     else if (this.#programs.has(event.pid)) this.#programs.get(event.pid)!.code = event.code
@@ -98,7 +104,7 @@ export class Machine {
       this.#programs.get(pid)?.[stream].write(text)
     } catch (error) {
       if (!(error instanceof Failure)) throw error
-      this.tell(`the output of ${this.tasks.get(pid)!.name} is lost: ${error.message}`, null)
+      this.report({ message: `the output of ${this.tasks.get(pid)!.name} is lost: ${error.message}`, help: '' }, null)
     }
   }
 
@@ -134,7 +140,7 @@ export class Machine {
 
   spawn(parent: Task | null, main: (task: Task) => Run): Task {
     if (this.tasks.size >= SHELL_LIMITS.processes)
-      throw new OverLimit(`has more than ${SHELL_LIMITS.processes} processes. Does it call itself without end?`)
+      throw new RecursionLimit(`has more than ${SHELL_LIMITS.processes} processes. Does it call itself without end?`)
     const task = new Task(++this.#lastPid, parent)
     task.run = main(task)
     this.tasks.set(task.pid, task)
@@ -181,10 +187,10 @@ export class Machine {
   }
 
   /** Reports a difference from a real container, once. A script cannot hide it, as it can its standard error. */
-  tell(message: string, place: Place | null): void {
-    if (this.#told.has(message)) return
-    this.#told.add(message)
-    this.#requests.push({ kind: 'problem', code: 'shell', message, place })
+  report(limitation: Limitation, place: Place | null): void {
+    if (this.#reported.has(limitation.message)) return
+    this.#reported.add(limitation.message)
+    this.#requests.push({ kind: 'problem', code: 'shell', ...limitation, place })
   }
 }
 

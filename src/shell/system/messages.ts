@@ -4,6 +4,7 @@ import type { Signal } from '../../contract/signals.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { Disk } from './disk.ts'
 import type { Route } from './stream.ts'
+import type { Limitation } from './errors.ts'
 
 /** What passes between a machine and the container around it. All of it is plain data. */
 
@@ -34,8 +35,8 @@ export type Request =
   | Extract<ProcessOutput, { kind: 'stdout' | 'stderr' | 'resolve' | 'connect' | 'send' | 'close' }>
   | { kind: 'launch'; pid: number; launch: Launch }
   | { kind: 'signal'; pid: number; signal: Signal }
-  | { kind: 'problem'; code: 'shell' | 'signal'; message: string; place: Place | null }
-  | { kind: 'exit'; code: number; limit?: string }
+  | ({ kind: 'problem'; code: 'shell' | 'signal'; place: Place | null } & Limitation)
+  | { kind: 'exit'; code: number; limit?: string; isRecursion?: true }
 
 export type Event =
   | Extract<ProcessInput, { kind: 'resolved' | 'connected' | 'connect_failed' | 'data' | 'eof' | 'reset' | 'signal' }>

@@ -63,8 +63,11 @@ function modeOf(text: string, before: number, isFolder: boolean): number {
 function existing(call: Call, paths: readonly string[]): string[] {
   const missing = paths.filter((path) => call.status(path, false) === null)
   for (const path of missing)
-    call.machine.tell(
-      `\`${call.name}\` finds no ${path}, and goes on. In Docker it fails, unless a RUN line makes that.`,
+    call.machine.report(
+      {
+        message: `\`${call.name}\` finds no ${path}, and goes on`,
+        help: 'In Docker it fails, unless a RUN line makes that.',
+      },
       call.context.place,
     )
   return paths.filter((path) => !missing.includes(path))

@@ -9,12 +9,26 @@ export interface Options {
   operands: string[]
 }
 
+export class UnknownOption extends Unsupported {
+  /** The options that there are, with their dashes. */
+  readonly known: string[]
+  constructor(command: string, option: string, names: string[]) {
+    super(`a lab's \`${command}\` has no option ${option}`, 'Leave it out, or write this step as a Python script.')
+    this.known = names.map((name) => (name.length > 1 ? `--${name}` : `-${name}`))
+  }
+}
+
 /**
  * Reads a command's options, and refuses those that `known` does not list. It looks like `r|R|recursive t|target=`: the
  * names of each option, of which the first stands for all, and = if it takes a value. With `untilOperand`, the options
  * end at the first operand, as they do for a command that starts another.
  */
-export function readOptions(call: Call, known: string, untilOperand = false, args = call.args): Options {
+export function readOptions(
+  call: Pick<Call, 'name' | 'args'>,
+  known: string,
+  untilOperand = false,
+  args = call.args,
+): Options {
   const table = new Map(
     known.split(/\s+/).flatMap((entry) => {
       const names = entry.replace(/=$/, '').split('|')
@@ -27,11 +41,7 @@ export function readOptions(call: Call, known: string, untilOperand = false, arg
   /** Returns whether the option has taken a value. */
   const add = (written: string, inline: string | undefined): boolean => {
     const option = table.get(written.replace(/^--?/, ''))
-    if (!option)
-      throw new Unsupported(
-        `a lab's \`${call.name}\` has no option ${written}`,
-        'Leave it out, or write this step as a Python script.',
-      )
+    if (!option) throw new UnknownOption(call.name, written, [...table.keys()])
     const value = option.takesValue ? (inline ?? args[at++]) : ''
     if (value === undefined) throw new Failure(`option requires an argument: ${written}`, 2)
     given.push([option.name, value])

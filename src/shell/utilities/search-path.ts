@@ -23,12 +23,12 @@ export function findScript(call: Call, name: string, alsoHere = false): Found | 
   })
 }
 
-export const noFile = (path: string, status: number): Unsupported =>
-  new Unsupported(
-    `there is no file ${path} in the container`,
-    'Its Dockerfile, or the folder of `build`, does not put it there.',
-    status,
-  )
+export function noFile(path: string, status: number): Unsupported {
+  const help = 'Its Dockerfile, or the folder of `build`, does not put it there.'
+  const error = new Unsupported(`there is no file ${path} in the container`, help, status)
+  error.limitation.isMissingFile = true
+  return error
+}
 
 /** Where a command is, as `which` says. One that is not known to be missing counts as a script of a Python package. */
 export function locate(call: Call, name: string): string | null {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parsePath, valuesAt } from '../../../src/checks/chaos/jsonpath.ts'
-import { isWithin, wrongTolerance } from '../../../src/checks/chaos/tolerance.ts'
+import { parsePath, valuesAt, isWithin, wrongTolerance } from '../../../src/checks/chaos/tolerance.ts'
 
 const answer = (status: number, body: unknown) => ({ status, headers: {}, body })
 const within = (tolerance: unknown, value: unknown) =>

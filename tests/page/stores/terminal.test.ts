@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { buildImage } from '../../../src/lab/dockerfile/layers.ts'
 import { failuresIn } from '../../../src/lab/prometheus/unit-tests.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
-import { requestOf } from '../../../src/page/stores/terminal/curl.ts'
-import { readOptions } from '../../../src/page/stores/terminal/options.ts'
+import { requestOf } from './curl-request.ts'
 import { fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
@@ -106,25 +105,53 @@ describe('the terminal', () => {
   it.each([
     ['kill -HUP orders', 'kill supports -TERM (15) and -KILL (9), not -HUP'],
     ['kill stock', 'there is no process stock. There are: orders, payments'],
-    ['logs -x', 'no option -x here. There are: -f --follow -n --tail'],
-    ['logs -n', '-n needs a value'],
+    ['logs -x', "a lab's `logs` has no option -x. It has: -f --follow -n --tail"],
+    ['logs -n', 'option requires an argument: -n'],
     ['ls a b c', 'ls [PROCESS] [FOLDER]. Processes: orders, payments'],
     ['ls src/', 'there is no folder src in your project. Type ls'],
     ['cat', 'cat [PROCESS] FILE; ls lists your files'],
     ['cat orders', 'cat [PROCESS] FILE; ls lists your files'],
     ['cat main.py', 'there is no file main.py in your project. Did you mean orders/main.py or payments/main.py?'],
     ['cat stock main.py', 'there is no process stock'],
-    ['curl', 'curl takes one URL'],
-    ['curl -o page.html orders:8001', 'there is no disk for -o page.html here'],
-    ['curl http://', 'this is not a URL: http://'],
+    ['curl', 'no URL specified'],
+    ['ps > list.txt', 'bash: line 1: /project/list.txt: Read-only file system'],
+    ['curl http://', 'http://: malformed URL'],
     ['curl -H nonsense orders:8001', "a header is written 'Name: value': nonsense"],
     ['echo "x', 'the quote " is never closed'],
-    ['ps | grep x', '"|" needs a shell'],
+    ['curl orders:8001/?a=1&b=2', 'this terminal runs nothing in the background'],
+    ['cd orders', 'cd: command not found'],
+    ['while true; do help; done', 'its script ran 100000 commands without letting time pass'],
   ])('says what is wrong with: %s', async (line, words) => {
     const { enter, said, runtime } = await running()
     await enter(line)
     expect(said().at(-1)).toContain(`error: ${words}`)
     expect(runtime.last().commands).toEqual([])
+  })
+
+  it('[U46] has the pipes, loops and variables of a shell', async () => {
+    const { enter, said, runtime } = await running()
+    runtime.last().emit(start('orders'))
+    await enter('ps | grep -c "not started"')
+    await enter("FIRST=$(ps | awk '{print $1}' | grep orders)")
+    await enter('for name in $FIRST payments; do restart $name; done')
+    await enter('kill stock 2>/dev/null || echo "no stock"')
+    expect(said()).toEqual(['out: 1', 'out: no stock'])
+    expect(runtime.last().commands).toEqual([
+      { type: 'restart', process: 'orders' },
+      { type: 'restart', process: 'payments' },
+    ])
+  })
+
+  it('[U46] filters a log while it follows it', async () => {
+    const { enter, said, runtime, state } = await running()
+    const following = enter('logs -f orders | grep ERROR')
+    await settle()
+    runtime.last().emit({ kind: 'stdout', t: 1, process: 'orders', text: 'INFO one\nERROR two\n' } as const)
+    await settle()
+    expect(said()).toEqual(['out: ERROR two'])
+    state().interrupt()
+    await following
+    expect(state().busy).toBe(false)
   })
 
   it('lists and shows the learner’s files by the names of their tabs, whether a lab runs or not', async () => {
@@ -238,7 +265,8 @@ describe('the terminal', () => {
     )
     await asked
     expect(said()).toEqual([
-      'out: HTTP/1.1 201 Created\nx: y\n\n{"id":1}\n[the first 16 KiB of 19.5 KiB: the log keeps no more]',
+      'note: The response has 19.5 KiB. The log keeps only its first 16 KiB.',
+      'out: HTTP/1.1 201 Created\nx: y\n\n{"id":1}',
     ])
     expect(state().busy).toBe(false)
   })
@@ -393,7 +421,7 @@ describe('the terminal', () => {
 
   it.each([
     ['curl -v orders:8001/x', '> GET /x HTTP/1.1\n> a: b\n>\n< HTTP/1.1 404 Not Found\n< x: y\n<\nno'],
-    ["curl -s -o /dev/null -w '%{http_code} %{time_total}s\\n' orders:8001/x", '404 0.250000s\n'],
+    ["curl -s -o /dev/null -w '%{http_code} %{time_total}s\\n' orders:8001/x", '404 0.250000s'],
   ])('%s', async (line, text) => {
     const { enter, said, runtime } = await running()
     const asked = enter(line)
@@ -481,7 +509,9 @@ describe('options', () => {
       body: 'x=1&y=2',
       timeout: 2000,
     })
-    expect(requestOf(['--request=DELETE', '-i', 'https://orders:8443/']).include).toBe(true)
-    expect(() => readOptions(['--no'], {})).toThrow('no option --no here. There are: none')
+    expect(requestOf(['--request=DELETE', '-i', 'https://orders:8443/']).http).toMatchObject({
+      method: 'DELETE',
+      url: 'https://orders:8443/',
+    })
   })
 })

@@ -84,6 +84,21 @@ describe('[J5] the init scripts', () => {
     expect(problems).toEqual([expect.stringContaining('data.sql.xz was not run')])
   })
 
+  it('can create a database for each name in a list, unless it exists', async () => {
+    const script = `#!/bin/bash
+set -e
+for name in $DATABASES; do
+  psql -tAc "SELECT 1 FROM pg_database WHERE datname = '$name'" | grep -q 1 || psql -c "CREATE DATABASE $name"
+done
+echo "there are $(psql -lqt | wc -l)"
+`
+    const { value, problems, log } = await startWith({ '1.sh': script }, { DATABASES: 'orders postgres payments' })
+    expect(
+      await value("select string_agg(datname, ' ' order by datname) from pg_database where not datistemplate"),
+    ).toBe('orders payments postgres')
+    expect([problems, log]).toEqual([[], expect.stringContaining('there are 5\n')])
+  })
+
   it('sign in as psql does', async () => {
     const { value } = await startWith(
       {

@@ -2,7 +2,7 @@ import { textIn } from '../../../contract/files.ts'
 import { inWords, LIMITS } from '../../../contract/limits.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import { SYMLINK, type Entry, type Listing } from './listing.ts'
-import { findDirectory, readDirectory, unpack, type ZipRecord } from './zip-format.ts'
+import { findDirectory, readDirectory, unpack, type ZipRecord } from '../../../lib/zip.ts'
 
 /** The limits for a zip or a folder. Up to this size, leaving out large binary files may still make a project fit. */
 export const LOCAL_LIMITS: Listing['limits'] = {

@@ -1,5 +1,5 @@
 import { COMMANDS } from './commands.ts'
-import type { Shell } from './shell.ts'
+import type { LabAccess } from './lab-access.ts'
 
 export interface Completion {
   /** The line, completed as far as it is unambiguous. */
@@ -9,14 +9,14 @@ export interface Completion {
 }
 
 /** Completes the last word of a line: a command's name, or an argument of the command. */
-export function complete(line: string, shell: Shell): Completion {
+export function complete(line: string, lab: LabAccess): Completion {
   const start = line.lastIndexOf(' ') + 1
   const typed = line.slice(start)
   const [first, ...before] = line.slice(0, start).trim().split(/\s+/)
   const words =
     start === 0
       ? COMMANDS.map(({ name }) => name)
-      : (COMMANDS.find(({ name }) => name === first)?.words(shell, before) ?? [])
+      : (COMMANDS.find(({ name }) => name === first)?.words(lab, before) ?? [])
   const choices = [...new Set(words)].filter((word) => word.startsWith(typed))
   if (choices.length === 0) return { line, choices: [] }
   const common = choices.reduce(commonStart)

@@ -1,133 +1,65 @@
-import { bytesText, statusText, type Exchange } from '../../../views/reducers/index.ts'
-import type { EventOf } from '../contract.ts'
-import { readOptions, UsageError } from './options.ts'
-import type { Shell } from './shell.ts'
+import { nsToMs } from '../../../lib/time.ts'
+import type { HostCommand } from '../../../shell/hosted.ts'
+import { Failure } from '../../../shell/system/errors.ts'
+import { curl } from '../../../shell/utilities/curl.ts'
+import { urlOf, type HttpRequest, type HttpResponse } from '../../../shell/utilities/http.ts'
+import { bytesText, statusText } from '../../../views/reducers/index.ts'
+import type { HttpRequest as LabRequest } from '../contract.ts'
+import type { LabAccess } from './lab-access.ts'
 
 export const CURL_USAGE = "curl [-i | -v] [-X METHOD] [-H 'Name: value'] [-d DATA | --json DATA] [-m SECONDS] URL"
 
 export const CURL_HELP = `-i shows the response headers, -v the request headers too. -o /dev/null leaves out the body. -w FORMAT writes
-%{http_code}, %{time_total}, %{size_download} and \\n. -s is accepted and has no effect. Redirects are shown, not followed.`
+%{http_code}, %{time_total}, %{size_download} and \\n. -L follows redirects, and -f fails on a status from 400.`
 
-const OPTIONS = {
-  '-X': { as: 'method', value: true },
-  '--request': { as: 'method', value: true },
-  '-H': { as: 'header', value: true },
-  '--header': { as: 'header', value: true },
-  '-d': { as: 'data', value: true },
-  '--data': { as: 'data', value: true },
-  '--data-raw': { as: 'data', value: true },
-  '--json': { as: 'json', value: true },
-  '-i': { as: 'include', value: false },
-  '--include': { as: 'include', value: false },
-  '-m': { as: 'timeout', value: true },
-  '--max-time': { as: 'timeout', value: true },
-  '-v': { as: 'verbose', value: false },
-  '--verbose': { as: 'verbose', value: false },
-  '-o': { as: 'output', value: true },
-  '--output': { as: 'output', value: true },
-  '-w': { as: 'write', value: true },
-  '--write-out': { as: 'write', value: true },
-  '-s': { as: 'silent', value: false },
-  '--silent': { as: 'silent', value: false },
-}
+/** The shell's curl. It sends from the host `client`, so that the panels show its requests and a replay repeats them. */
+export const curlInLab =
+  (lab: LabAccess): HostCommand =>
+  (call, wait) =>
+    curl(
+      call,
+      (_call, _url, request) =>
+        wait(() => send(lab, labRequestOf(request, nsToMs(request.deadline - call.machine.now)))),
+      // Even with -s, a learner has to see why there was no response.
+      ['--show-error', ...call.args],
+    )
 
-/** Sends a request from the host `client`, as curl would from a machine in the lab's network. */
-export async function curl(shell: Shell, args: readonly string[]): Promise<void> {
-  const request = requestOf(args)
-  const id = shell.newId()
-  if (!shell.send({ type: 'http', request: { id, ...request.http } })) return
-  const outcome = await shell.wait(() => {
-    const view = shell.exchanges()
-    const exchange = view.byCommand.get(id)
-    if (exchange?.response) return exchange
-    return exchange?.error ?? view.refused.get(id)?.error ?? null
-  })
-  if (typeof outcome === 'string') shell.say('error', `curl: ${outcome}`)
-  else {
-    const text = `${answerText(outcome, outcome.response!, request)}${writeOut(request.write, outcome, outcome.response!)}`
-    if (text !== '') shell.say('out', text)
-  }
-}
-
-interface Wanted {
-  include: boolean
-  verbose: boolean
-  silentBody: boolean
-}
-
-export function requestOf(args: readonly string[]) {
-  const { values, words } = readOptions(args, OPTIONS)
-  const [target, ...more] = words
-  if (target === undefined || more.length > 0) throw new UsageError(`curl takes one URL. ${CURL_USAGE}`)
-  const [json, data] = [values.get('json')?.join(''), values.get('data')?.join('&')]
-  const body = json ?? data
-  const headers = (values.get('header') ?? []).map(headerOf)
-  const named = (name: string) => headers.some(([header]) => header.toLowerCase() === name)
-  if (body !== undefined && !named('content-type'))
-    headers.push(['Content-Type', json !== undefined ? 'application/json' : 'application/x-www-form-urlencoded'])
-  if (json !== undefined && !named('accept')) headers.push(['Accept', 'application/json'])
-  const seconds = values.get('timeout')?.at(-1)
-  if (seconds !== undefined && !(Number(seconds) > 0))
-    throw new UsageError(`-m takes seconds, such as -m 2: ${seconds}`)
-  const output = values.get('output')?.at(-1)
-  if (output !== undefined && output !== '/dev/null')
-    throw new UsageError(`there is no disk for -o ${output} here: use -o /dev/null to discard the body`)
-  return {
-    include: values.has('include'),
-    verbose: values.has('verbose'),
-    silentBody: output !== undefined,
-    write: values.get('write')?.at(-1) ?? '',
-    http: {
-      method: (values.get('method')?.at(-1) ?? (body === undefined ? 'GET' : 'POST')).toUpperCase(),
-      url: urlOf(target),
-      headers,
-      body: body ?? '',
-      ...(seconds === undefined ? {} : { timeout: Number(seconds) * 1000 }),
-    },
-  }
+/** `timeout` is in milliseconds. */
+export function labRequestOf(request: Omit<HttpRequest, 'deadline'>, timeout = Infinity): Omit<LabRequest, 'id'> {
+  const { method = 'GET', body } = request
+  const headers = (request.headers ?? []).map(headerOf)
+  if (body !== undefined && !headers.some(([name]) => name.toLowerCase() === 'content-type'))
+    headers.push(['Content-Type', 'application/x-www-form-urlencoded'])
+  const url = /^https?:\/\//.test(request.url) ? request.url : `http://${request.url}`
+  urlOf({ url })
+  return { method: method.toUpperCase(), url, headers, body: body ?? '', ...(timeout < Infinity && { timeout }) }
 }
 
 function headerOf(text: string): [string, string] {
-  // In curl, a semicolon at the end stands for a header without a value.
-  if (/^[^:]+;$/.test(text)) return [text.slice(0, -1).trim(), '']
   const colon = text.indexOf(':')
-  if (colon < 1) throw new UsageError(`a header is written 'Name: value': ${text}`)
+  if (colon < 1) throw new Failure(`a header is written 'Name: value': ${text}`, 2)
   return [text.slice(0, colon).trim(), text.slice(colon + 1).trim()]
 }
 
-function urlOf(text: string): string {
-  const url = /^https?:\/\//.test(text) ? text : `http://${text}`
-  if (!URL.canParse(url)) throw new UsageError(`this is not a URL: ${text}. For example http://orders:8001/orders/1`)
-  return url
-}
-
-function answerText(
-  { request }: Exchange,
-  { status, headers, body }: EventOf<'http.response'>,
-  { include, verbose, silentBody }: Wanted,
-): string {
-  const lines = (first: string, all: readonly [string, string][], mark: string) =>
-    [first, ...all.map(([name, value]) => `${name}: ${value}`), '']
-      .map((line) => `${mark}${line}`.trimEnd() + '\n')
-      .join('')
-  const sent = verbose ? lines(`${request.method} ${request.path} HTTP/1.1`, request.headers, '> ') : ''
-  const head = include || verbose ? lines(`HTTP/1.1 ${statusText(status)}`, headers, verbose ? '< ' : '') : ''
-  if (silentBody) return `${sent}${head}`
-  const cut =
-    body.size > new TextEncoder().encode(body.text).length
-      ? `\n[the first 16 KiB of ${bytesText(body.size)}: the log keeps no more]`
-      : ''
-  return `${sent}${head}${body.text}${cut}`
-}
-
-function writeOut(format: string, { sent, ended }: Exchange, { status, body }: EventOf<'http.response'>): string {
-  const values: Record<string, string> = {
-    http_code: String(status),
-    response_code: String(status),
-    time_total: (((ended ?? sent) - sent) / 1e9).toFixed(6),
-    size_download: String(body.size),
+async function send(lab: LabAccess, request: Omit<LabRequest, 'id'>): Promise<HttpResponse | string> {
+  const id = lab.newId()
+  lab.send({ type: 'http', request: { id, ...request } })
+  const exchange = await lab.wait(() => {
+    const view = lab.exchanges()
+    const found = view.byCommand.get(id)
+    return found?.response ? found : (found?.error ?? view.refused.get(id)?.error ?? null)
+  })
+  if (typeof exchange === 'string') return exchange
+  const { method, path, headers: sentHeaders } = exchange.request
+  const { status, headers, body } = exchange.response!
+  const kept = new TextEncoder().encode(body.text)
+  if (body.size > kept.length)
+    lab.say('note', `The response has ${bytesText(body.size)}. The log keeps only its first 16 KiB.`)
+  return {
+    head: { method, path, status, reason: statusText(status).replace(/^\d+ ?/, ''), headers },
+    body: kept,
+    size: body.size,
+    sent: [`${method} ${path} HTTP/1.1`, ...sentHeaders.map(([name, value]) => `${name}: ${value}`)],
+    elapsed: (exchange.ended ?? exchange.sent) - exchange.sent,
   }
-  return format.replaceAll(/%\{(\w+)\}|\\([nt])/g, (_, name: string | undefined, escape: string) =>
-    name === undefined ? (escape === 'n' ? '\n' : '\t') : (values[name] ?? ''),
-  )
 }

@@ -1,6 +1,6 @@
 import { KUBECTL_VERBS, verbOf } from '../../../contract/kubectl.ts'
-import { UsageError } from './options.ts'
-import type { Shell } from './shell.ts'
+import { Failure } from '../../../shell/system/errors.ts'
+import type { LabAccess } from './lab-access.ts'
 
 const KINDS = ['pods', 'deployments', 'replicasets', 'services', 'jobs', 'configmaps', 'secrets', 'hpa']
 const SUBCOMMANDS: Record<string, string[]> = {
@@ -9,45 +9,45 @@ const SUBCOMMANDS: Record<string, string[]> = {
 }
 
 /** Runs kubectl in the lab, and shows its output as it comes. */
-export async function kubectl(shell: Shell, args: readonly string[]): Promise<void> {
-  if (!shell.hasCluster())
-    throw new UsageError('This lab has no Kubernetes cluster. A project with manifests in k8s/ runs as one.')
-  const id = shell.newId()
-  let log = shell.events()
+export async function kubectl(lab: LabAccess, args: readonly string[]): Promise<void> {
+  if (!lab.hasCluster())
+    throw new Failure('This lab has no Kubernetes cluster. A project with manifests in k8s/ runs as one.')
+  const id = lab.newId()
+  let log = lab.events()
   let read = log.length
-  if (!shell.send({ type: 'kubectl', id, args: [...args] })) return
+  lab.send({ type: 'kubectl', id, args: [...args] })
   const tone = ['get', 'top', 'events'].includes(verbOf(args)) || args.includes('history') ? 'table' : 'out'
   // Most commands end as soon as the lab takes them, even if it is paused.
   let isTaken = false
   const look = (): number | null => {
     // A command that acts on an earlier moment continues another log.
-    if (log !== shell.events()) [log, read] = [shell.events(), 0]
+    if (log !== lab.events()) [log, read] = [lab.events(), 0]
     for (; read < log.length; read++) {
       const event = log[read]!
       if (event.kind === 'command' && event.command.type === 'kubectl' && event.command.id === id) isTaken = true
       if (event.kind !== 'kubectl' || event.id !== id) continue
-      if (event.stdout !== '') shell.say(tone, event.stdout.replace(/\n$/, ''))
-      if (event.stderr !== '') shell.say(event.code === 0 ? 'note' : 'error', event.stderr.replace(/\n$/, ''))
+      if (event.stdout !== '') lab.say(tone, event.stdout.replace(/\n$/, ''))
+      if (event.stderr !== '') lab.say(event.code === 0 ? 'note' : 'error', event.stderr.replace(/\n$/, ''))
       if (event.code !== undefined) return event.code
     }
     return null
   }
-  await shell.wait(look, () => isTaken)
+  await lab.wait(look, () => isTaken)
 }
 
 /** The words that can follow those that have been typed. */
-export function kubectlWords(shell: Shell, before: readonly string[]): string[] {
+export function kubectlWords(lab: LabAccess, before: readonly string[]): string[] {
   const [verb, next] = before
   if (verb === undefined) return [...KUBECTL_VERBS]
   if (before.at(-1) === '-f' && verb !== 'logs')
-    return Object.keys(shell.project())
+    return Object.keys(lab.project())
       .filter((path) => /\.(ya?ml|json)$/.test(path))
       .flatMap((path) => [path, path.replace(/[^/]+$/, '') || '.'])
   if (verb === 'apply') return ['-f']
   if (next === undefined && Object.hasOwn(SUBCOMMANDS, verb)) return SUBCOMMANDS[verb]!
   const named = (kind: string): string[] =>
-    shell.services().flatMap(({ name, workload }) => (workload?.toLowerCase() === kind ? [name] : []))
-  const pods = shell.names().filter((name) => !shell.services().some((one) => !one.workload && one.name === name))
+    lab.services().flatMap(({ name, workload }) => (workload?.toLowerCase() === kind ? [name] : []))
+  const pods = lab.names().filter((name) => !lab.services().some((one) => !one.workload && one.name === name))
   const whole = ['deployment', 'job'].flatMap((kind) => named(kind).map((name) => `${kind}/${name}`))
   if (verb === 'logs') return [...pods, ...whole]
   if (!['get', 'describe', 'delete'].includes(verb)) return whole

@@ -1,7 +1,7 @@
 import type { RunStore } from '../run-state.ts'
 import type { SettingsStore } from '../settings.ts'
 import type { WorkspaceStore } from '../workspace.ts'
-import type { TerminalPorts } from './shell.ts'
+import type { TerminalPorts } from './lab-access.ts'
 import type { TerminalStore } from './terminal.ts'
 
 /** Loads the code of a lesson's terminal when it is first opened. If that fails, the next call tries again. */

@@ -1,6 +1,6 @@
 import { textOf } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
-import { UsageError } from './options.ts'
+import { Failure } from '../../../shell/system/errors.ts'
 
 /**
  * The terminal's working directory is the folder of the learner's files, so paths match the names of the editor's tabs.
@@ -18,7 +18,7 @@ export function listed(files: ProjectFiles, folder: string): string[] {
   const paths = Object.keys(files)
     .filter((path) => path.startsWith(prefix))
     .map((path) => path.slice(prefix.length))
-  if (paths.length === 0 && inside !== '') throw new UsageError(`there is no folder ${inside} in your project. Type ls`)
+  if (paths.length === 0 && inside !== '') throw new Failure(`there is no folder ${inside} in your project. Type ls`)
   return [...new Set(paths.map((path) => path.replace(/\/.*/s, '/')))].sort()
 }
 
@@ -26,9 +26,9 @@ export function written(files: ProjectFiles, name: string): string {
   const path = cleaned(name)
   const text = textOf(files, path)
   if (text !== undefined) return text
-  if (Object.hasOwn(files, path)) throw new UsageError(`${path} is not a text file`)
+  if (Object.hasOwn(files, path)) throw new Failure(`${path} is not a text file`)
   const others = Object.keys(files).filter((other) => other.endsWith(`/${path}`))
-  throw new UsageError(
+  throw new Failure(
     `there is no file ${path} in your project.${others.length > 0 ? ` Did you mean ${others.join(' or ')}?` : ' Type ls'}`,
   )
 }

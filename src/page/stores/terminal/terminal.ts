@@ -1,13 +1,13 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { splitWords } from '../../../lib/shell-split.ts'
 import type { RunStore } from '../run-state.ts'
 import type { SettingsStore } from '../settings.ts'
 import type { WorkspaceStore } from '../workspace.ts'
-import { commandNamed, type Session } from './commands.ts'
+import type { Session } from './commands.ts'
 import { complete, type Completion } from './complete.ts'
-import { UsageError } from './options.ts'
+import { Failure } from '../../../shell/system/errors.ts'
 import { evaluate } from './python.ts'
-import { Interrupted, openShell, type TerminalPorts, type Tone } from './shell.ts'
+import { Interrupted, openLabAccess, type TerminalPorts, type Tone } from './lab-access.ts'
+import { runCommandLine } from './command-line.ts'
 
 export interface TerminalLine {
   id: number
@@ -48,6 +48,7 @@ export function createTerminal(
   ports: TerminalPorts,
 ): TerminalStore {
   let ids = 0
+  let variables: Record<string, string> = {}
   /** The open console, and the lines of its unfinished block. */
   let console: { process: string; block: string[] } | null = null
 
@@ -55,7 +56,7 @@ export function createTerminal(
     const say = (tone: Tone, text: string, prompt = '') => {
       set({ lines: [...get().lines, { id: ++ids, tone, prompt, text }].slice(-MAX_LINES) })
     }
-    const shell = openShell(run, workspace, say, ports)
+    const lab = openLabAccess(run, workspace, say, ports)
     const session: Session = {
       clear: () => set({ lines: [] }),
       history: () => get().history,
@@ -63,7 +64,6 @@ export function createTerminal(
         console = { process, block: [] }
         set({ prompt: promptOf() })
       },
-      evaluate: (process, code) => evaluate(shell, process, code),
     }
     const promptOf = () => (console === null ? PROMPT : console.block.length > 0 ? '...' : `${console.process} >>>`)
     const leave = () => {
@@ -83,12 +83,12 @@ export function createTerminal(
 
     // A console closes when its process or the lab ends.
     run.subscribe(() => {
-      if (console === null || get().busy || shell.runs(console.process)) return
+      if (console === null || get().busy || lab.runs(console.process)) return
       const { process } = console
       leave()
       say(
         'note',
-        shell.isLive()
+        lab.isLive()
           ? `${process} has ended. You are back in the lab's shell.`
           : 'The lab has ended. You are back in its shell.',
       )
@@ -98,16 +98,13 @@ export function createTerminal(
       const { process, block } = console!
       if (block.length === 0 && /^\s*(exit|quit)\(\)\s*$/.test(line)) return leave()
       block.push(line)
-      const more = await evaluate(shell, process, block.join('\n'))
+      const more = await evaluate(lab, process, block.join('\n'))
       if (!more) block.length = 0
-      if (!shell.runs(process)) leave()
+      if (!lab.runs(process)) leave()
     }
 
     async function shellLine(line: string): Promise<void> {
-      const { words, error } = splitWords(line)
-      if (error !== '') throw new UsageError(error)
-      const [name, ...args] = words
-      if (name !== undefined) await commandNamed(name).run(shell, args, session)
+      variables = await runCommandLine(line, variables, lab, session)
     }
 
     return {
@@ -128,11 +125,11 @@ export function createTerminal(
         try {
           await (console === null ? shellLine(line) : pythonLine(line))
         } catch (error) {
-          if (error instanceof UsageError) say('error', error.message)
+          if (error instanceof Failure) say('error', error.message)
           else if (error instanceof Interrupted) say('note', error.message)
           else throw error
           if (console !== null) console.block = []
-          if (console !== null && !shell.runs(console.process)) leave()
+          if (console !== null && !lab.runs(console.process)) leave()
         } finally {
           set({ busy: false, prompt: promptOf() })
         }
@@ -140,7 +137,7 @@ export function createTerminal(
 
       async enterInstead(line) {
         while (get().busy) {
-          shell.interrupt()
+          lab.interrupt()
           await idle()
         }
         leave()
@@ -148,7 +145,7 @@ export function createTerminal(
       },
 
       interrupt() {
-        shell.interrupt()
+        lab.interrupt()
         if (console !== null && !get().busy) {
           console.block = []
           say('entered', '^C', get().prompt)
@@ -156,7 +153,7 @@ export function createTerminal(
         }
       },
       leave,
-      complete: (line) => (console === null ? complete(line, shell) : { line, choices: [] }),
+      complete: (line) => (console === null ? complete(line, lab) : { line, choices: [] }),
     }
   })
 }

@@ -146,7 +146,7 @@ function replyFor(
     return reply
   }
   if ('error' in outcome)
-    return outcome.error.endsWith('deadline exceeded')
+    return outcome.isTimeout
       ? failed(`no response within ${route.timeoutMs / 1000} s`, REPLIES.late[kind])
       : failed('the function cannot be reached', REPLIES.failed[kind])
   if (outcome.status === 429)

@@ -2,6 +2,7 @@ import { awsServices, type AwsCall, type AwsService } from '../../../contract/aw
 import { rehearse } from '../../../shell/rehearsal.ts'
 import { Disk } from '../../../shell/system/disk.ts'
 import { readShorthand } from './shorthand.ts'
+import { limitationText } from '../../../shell/system/errors.ts'
 
 /** LocalStack runs these scripts when it is ready. Source: https://docs.localstack.cloud/references/init-hooks/ */
 const PLACE = /^\/etc\/localstack\/init\/ready\.d\/[^/]+\.sh$/
@@ -38,7 +39,7 @@ export function callsIn(
     .flatMap((path) => {
       const boot = { argv: ['bash', path], env: environment, cwd: '/', hasEveryProgram: true as const }
       const { programs, complaints, exit, lastError } = rehearse(boot, new Disk(texts, 0), Infinity)
-      for (const { message, place } of complaints) problem(`${path}, line ${place?.line ?? 1}: ${message}`)
+      for (const one of complaints) problem(`${path}, line ${one.place?.line ?? 1}: ${limitationText(one)}`)
       if (exit?.code !== 0 && complaints.length === 0)
         problem(
           `${path}: ${exit ? (exit.limit ?? `it ended with ${exit.code}${lastError && `: ${lastError}`}`) : 'it never ends'}`,

@@ -1,5 +1,5 @@
 import { PLATFORM_PORT } from '../../../contract/functions.ts'
-import { LIMITS } from '../../../contract/limits.ts'
+import { LIMITS, OUT_OF_MEMORY } from '../../../contract/limits.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import { isoSecond } from '../../../lib/calendar.ts'
 import { SECOND } from '../../../lib/time.ts'
@@ -68,7 +68,7 @@ function variablesOf(
 /** What the platform hears of an environment whose process has ended by itself. */
 export function goneNews({ runtimes }: Host, { name: environment, code, cause, detail }: GoneEnvironment): News {
   runtimes.delete(environment)
-  const isMemory = cause === 'limit' && /memory limit/.test(detail)
+  const isMemory = cause === 'limit' && detail.includes(OUT_OF_MEMORY)
   return {
     environment,
     kind: 'gone',

@@ -1,6 +1,6 @@
 import { parseDuration } from '../../../lib/go-duration.ts'
 import type { Ns } from '../../../lib/time.ts'
-import { Failure, quoted } from './failure.ts'
+import { Failure, quoted, UnknownFlag } from './failure.ts'
 
 export interface Flag {
   name: string
@@ -51,7 +51,7 @@ export function parseArguments(args: readonly string[], flags: readonly Flag[]):
     for (let at = 0; at < letters.length; at++) {
       const [letter, after] = [letters[at]!, letters.slice(at + 1)]
       const flag = flags.find(({ short }) => short === letter)
-      if (!flag) throw new Failure(`unknown shorthand flag: '${letter}' in -${letter}${after}`)
+      if (!flag) throw new UnknownFlag(`unknown shorthand flag: '${letter}' in -${letter}${after}`)
       const missing = `'${letter}' in -${letter}`
       if (after.length > 1 && after.startsWith('=')) return take(flag, after.slice(1), missing)
       if (impliedBy(flag) === undefined) return take(flag, after || undefined, missing)
@@ -65,7 +65,7 @@ export function parseArguments(args: readonly string[], flags: readonly Flag[]):
       const [name, value] = splitAt(word.slice(2), '=')
       if (name === '' || name.startsWith('-')) throw new Failure(`bad flag syntax: ${word}`)
       const flag = flags.find((one) => one.name === name)
-      if (!flag) throw new Failure(`unknown flag: --${name}`)
+      if (!flag) throw new UnknownFlag(`unknown flag: --${name}`)
       take(flag, value, word)
     } else if (word.startsWith('-') && word !== '-') takeShort(word.slice(1))
     else parsed.words.push(word)

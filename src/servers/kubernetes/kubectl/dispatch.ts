@@ -15,7 +15,7 @@ import { setEnvCommand, setImageCommand } from './commands/set.ts'
 import { tagCommands } from './commands/tags.ts'
 import { topCommand } from './commands/top.ts'
 import { waitCommand } from './commands/wait.ts'
-import { Failure, quoted } from './failure.ts'
+import { Failure, quoted, UnknownFlag } from './failure.ts'
 import { GLOBAL_FLAGS, helpFor, overview } from './help.ts'
 import { NAMESPACE } from './resources.ts'
 import type { Session } from './session.ts'
@@ -118,7 +118,7 @@ function argumentsOf({ name, flags }: Command, line: string[]): Arguments {
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     // The real kubectl has many more flags, so an unknown one need not be a mistake.
-    const what = error.message.startsWith('unknown') ? 'the flags that a lab supports' : 'usage'
+    const what = error instanceof UnknownFlag ? 'the flags that a lab supports' : 'usage'
     throw new Failure(`${error.message}\nSee 'kubectl ${name} --help' for ${what}.`)
   }
 }

@@ -9,6 +9,8 @@ export class Failure extends Error {
   }
 }
 
+export class UnknownFlag extends Failure {}
+
 export const serverFailure = (reason: string, message: string): Failure =>
   new Failure(`Error from server (${reason}): ${message}`, true)
 

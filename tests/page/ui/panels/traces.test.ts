@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { MS, SECOND } from '../../../../src/lib/time.ts'
-import { requestOf } from '../../../../src/page/stores/terminal/curl.ts'
+import { requestOf } from '../../stores/curl-request.ts'
 import { traces } from '../../../../src/views/reducers/index.ts'
 import { paired } from '../../../../src/page/ui/panels/traces/compare.ts'
 import { curlOf } from '../../../../src/page/ui/panels/traces/curl.ts'

@@ -1,36 +1,24 @@
 import { isRecord } from '../../../../lib/is-record.ts'
 import { Failure } from '../failure.ts'
+import { parseJsonPath, selectJsonPath, type Step } from '../../../../lib/jsonpath.ts'
 
-/** The common part of kubectl's JSONPath. Source: https://kubernetes.io/docs/reference/kubectl/jsonpath/ */
+/** kubectl's templates around JSONPath. Source: https://kubernetes.io/docs/reference/kubectl/jsonpath/ */
 
-type Step =
-  | { field: string }
-  | { from: number; to: number | undefined }
-  | { where: Step[]; equal: boolean; value: string }
-  | 'all'
 type Node = { text: string } | { path: Step[]; body?: Node[] }
 
-const STEP =
-  /\.\*|\[\*\]|\.((?:\\.|[\w/-])+)|\['([^']*)'\]|\[(-?\d+)\]|\[(-?\d*):(-?\d*)\]|\[\?\(@([\w.]+) *([=!])= *(?:"([^"]*)"|'([^']*)'|([\w.-]+)) *\)\]/gy
 /** Bounds the output, which grows with each range inside another. */
 const MAX_DEPTH = 4
 
 const unsupported = (text: string): Failure =>
   new Failure(
-    `error parsing jsonpath ${text}. A lab supports .field, [0], [1:3], [*], [?(@.field=="value")], {"text"} and {range ...}{end}`,
+    `error parsing jsonpath ${text}. A lab supports .field, [0], [1:3], [*], ..field, [?(@.field=="value")], {"text"} and {range ...}{end}`,
   )
 
 export function parsePath(text: string): Step[] {
-  const source = text.replace(/^[$@]/, '').replace(/^\.(?=$|\[)/, '')
-  const found = [...source.matchAll(STEP)]
-  if (found.map(([whole]) => whole).join('') !== source) throw unsupported(text)
-  return found.map(([, field, key, index, from, to, where, operator, ...values]): Step => {
-    if (field !== undefined || key !== undefined) return { field: (field ?? key)!.replace(/\\(.)/g, '$1') }
-    if (index !== undefined) return { from: Number(index), to: Number(index) + 1 || undefined }
-    if (from !== undefined) return { from: Number(from), to: to ? Number(to) : undefined }
-    if (where === undefined) return 'all'
-    return { where: parsePath(where), equal: operator === '=', value: values.find((one) => one !== undefined)! }
-  })
+  const steps = parseJsonPath(text.replace(/^[$@]/, '').replace(/^\.(?=$|\[)/, ''))
+  // A template's other actions, such as {end}, are bare words.
+  if (steps === null || /^\w/.test(text)) throw unsupported(text)
+  return steps
 }
 
 /** Also accepts `{.a.b}` and `a.b`, as --sort-by and custom-columns do. */
@@ -38,18 +26,7 @@ export const parseRelaxedPath = (text: string): Step[] =>
   parsePath(text.replace(/^\{(.*)\}$/s, '$1').replace(/^(?=\w)/, '.'))
 
 export const evaluate = (path: Step[], start: unknown): unknown[] =>
-  path.reduce(
-    (values, step) => values.flatMap((value) => follow(step, value)).filter((one) => one !== undefined),
-    [start],
-  )
-
-function follow(step: Step, value: unknown): unknown[] {
-  if (step === 'all') return typeof value === 'object' && value !== null ? Object.values(sorted(value) as object) : []
-  if ('field' in step) return isRecord(value) && Object.hasOwn(value, step.field) ? [value[step.field]] : []
-  if (!Array.isArray(value)) return []
-  if ('from' in step) return value.slice(step.from, step.to)
-  return value.filter((one) => evaluate(step.where, one).some((found) => (textOf(found) === step.value) === step.equal))
-}
+  selectJsonPath(path, start, (value) => Object.keys(value).sort())
 
 export function parseTemplate(template: string): Node[] {
   const open: Node[][] = [[]]

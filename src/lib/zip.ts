@@ -1,9 +1,9 @@
-import { concat } from '../../../lib/bytes.ts'
-import { crc32 } from '../../../lib/crc32.ts'
+import { concat } from './bytes.ts'
+import { crc32 } from './crc32.ts'
 
 /**
- * Reads a zip piece by piece, so that a large one costs only the memory of the files that are wanted. fflate needs the
- * whole zip in memory, and ignores checksums, passwords and links.
+ * Reads the structure of a zip. A Blob is read piece by piece, so that a large one costs only the memory of the files
+ * that are wanted. fflate needs the whole zip in memory, and ignores checksums, passwords and links.
  * Source: https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT, section 4.3
  */
 
@@ -42,25 +42,54 @@ function part(view: DataView, at: number, length: number): DataView {
 }
 const bytesIn = (view: DataView): Uint8Array => new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
 
-/** Finds the central directory, which lists the files. Rejects with a RangeError if the zip is damaged. */
-export async function findDirectory(zip: Blob): Promise<{ count: number; size: number; offset: number }> {
-  // The last record has 22 bytes, and a comment of up to 65,535 may follow.
-  const from = Math.max(0, zip.size - 22 - 0xffff - 20)
-  const tail = await viewOf(zip, from, zip.size - from)
+interface Directory {
+  count: number
+  size: number
+  offset: number
+}
+
+/** The last record has 22 bytes, a comment of up to 65,535 may follow, and Zip64 puts 76 in front. */
+const tailStart = (size: number): number => Math.max(0, size - 22 - 0xffff - 76)
+
+function directoryIn(tail: DataView, from: number): Directory {
   let at = tail.byteLength - 22
   while (u32(tail, at) !== END) at--
   if (at < 20 || u32(tail, at - 20) !== END_64_LOCATOR)
     return { count: u16(tail, at + 10), size: u32(tail, at + 12), offset: u32(tail, at + 16) }
-  const end = await viewOf(zip, u64(tail, at - 12), 56)
+  const end = part(tail, u64(tail, at - 12) - from, 56)
   return { count: u64(end, 32), size: u64(end, 40), offset: u64(end, 48) }
 }
 
+/** Finds the central directory, which lists the files. Rejects with a RangeError if the zip is damaged. */
+export async function findDirectory(zip: Blob): Promise<Directory> {
+  const from = tailStart(zip.size)
+  return directoryIn(await viewOf(zip, from, zip.size - from), from)
+}
+
 /** Rejects with a RangeError if the zip is damaged. */
-export async function readDirectory(
-  zip: Blob,
-  { count, size, offset }: Awaited<ReturnType<typeof findDirectory>>,
-): Promise<ZipRecord[]> {
-  const directory = await viewOf(zip, offset, size)
+export const readDirectory = async (zip: Blob, directory: Directory): Promise<ZipRecord[]> =>
+  recordsIn(await viewOf(zip, directory.offset, directory.size), directory)
+
+/** Lists a zip that is in memory. Throws a RangeError if it is damaged. */
+export function listRecords(zip: Uint8Array): ZipRecord[] {
+  const view = new DataView(zip.buffer, zip.byteOffset, zip.byteLength)
+  const from = tailStart(zip.length)
+  const directory = directoryIn(part(view, from, zip.length - from), from)
+  return recordsIn(part(view, directory.offset, directory.size), directory)
+}
+
+/** Returns a file's bytes as they are stored in a zip that is in memory. */
+export function packedBytes(zip: Uint8Array, record: ZipRecord): Uint8Array {
+  const from = dataOffset(new DataView(zip.buffer, zip.byteOffset + record.offset, 30), record)
+  return zip.subarray(from, from + record.packedSize)
+}
+
+function dataOffset(header: DataView, record: ZipRecord): number {
+  if (u32(header, 0) !== LOCAL) throw new RangeError('not a file')
+  return record.offset + 30 + u16(header, 26) + u16(header, 28)
+}
+
+function recordsIn(directory: DataView, { count, size }: Directory): ZipRecord[] {
   const records: ZipRecord[] = []
   for (let at = 0; at < size;) {
     if (u32(directory, at) !== CENTRAL) throw new RangeError('not a record')
@@ -107,9 +136,7 @@ function extrasIn(fields: DataView): Map<number, DataView> {
 /** Unpacks one file, and never more bytes than its record states. Rejects if the file is damaged. */
 export async function unpack(zip: Blob, record: ZipRecord): Promise<Uint8Array> {
   if (record.size === 0 && record.checksum === 0) return new Uint8Array()
-  const header = await viewOf(zip, record.offset, 30)
-  if (u32(header, 0) !== LOCAL) throw new RangeError('not a file')
-  const from = record.offset + 30 + u16(header, 26) + u16(header, 28)
+  const from = dataOffset(await viewOf(zip, record.offset, 30), record)
   const packed = zip.slice(from, from + record.packedSize).stream()
   const reader = (record.isDeflated ? packed.pipeThrough(new DecompressionStream('deflate-raw')) : packed).getReader()
   const chunks: Uint8Array[] = []

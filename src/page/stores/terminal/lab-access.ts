@@ -9,14 +9,14 @@ import {
   type ProcessView,
 } from '../../../views/reducers/index.ts'
 import { addressesOf, type Address } from '../addresses.ts'
-import type { BuiltImage, LabEvent, LabService, WorldCommand } from '../contract.ts'
+import { processesOf, type BuiltImage, type LabEvent, type LabService, type WorldCommand } from '../contract.ts'
 import { presentServices, withPods } from '../cluster/with-pods.ts'
-import { processesOf } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import type { StorePorts } from '../ports.ts'
 import type { RunStore } from '../run-state.ts'
 import type { WorkspaceStore } from '../workspace.ts'
-import { UsageError } from './options.ts'
+import { Failure } from '../../../shell/system/errors.ts'
+import type { Ns } from '../../../lib/time.ts'
 
 /** The kind of a line in the terminal. A `table` is output whose lines must not wrap. */
 export type Tone = 'entered' | 'out' | 'table' | 'error' | 'note'
@@ -24,7 +24,7 @@ export type Tone = 'entered' | 'out' | 'table' | 'error' | 'note'
 export type TerminalPorts = Pick<StorePorts, 'newId' | 'testRules' | 'buildImage'>
 
 /** What a terminal command can see and do. Like the panels, it acts only through the run. */
-export interface Shell {
+export interface LabAccess {
   say(tone: Tone, text: string): void
   /** The learner's files. */
   project(): ProjectFiles
@@ -42,8 +42,11 @@ export interface Shell {
   exchanges(): ExchangesView
   written(): readonly LogEntry[]
   events(): readonly LabEvent[]
-  /** Returns false and says why if no lab runs. */
-  send(command: WorldCommand): boolean
+  now(): Ns
+  /** The images and the build cache of this terminal. */
+  docker: { images: Map<string, BuiltImage>; cache: Set<string> }
+  /** Throws a Failure if no lab runs. */
+  send(command: WorldCommand): void
   /**
    * Calls `look` after each batch of events until it returns a result. Rejects with Interrupted. `needsTime`: whether
    * the result cannot come while the lab is paused.
@@ -55,6 +58,8 @@ export interface Shell {
   start(): void
   stop(): void
   newId(): string
+  /** Ends every `wait`. */
+  interrupt(): void
 }
 
 /** Thrown on Ctrl+C, and when the run ends while a command waits for it. */
@@ -62,17 +67,13 @@ export class Interrupted extends Error {}
 
 export const NOT_RUNNING = 'The lab is not running. Type up, or press Run.'
 
-interface ShellInside extends Shell {
-  interrupt(): void
-}
-
-export function openShell(
+export function openLabAccess(
   run: RunStore,
   workspace: WorkspaceStore,
-  say: Shell['say'],
+  say: LabAccess['say'],
   { newId, testRules, buildImage }: TerminalPorts,
-): ShellInside {
-  let interrupted: (() => void) | null = null
+): LabAccess {
+  const waiting = new Set<() => void>()
   let seen: readonly LabEvent[] = []
   let folds = foldsOf(seen)
 
@@ -102,10 +103,10 @@ export function openShell(
     exchanges: () => view((all) => all.exchanges),
     written: () => view((all) => all.logs).entries,
     events: () => run.getState().events,
+    now: () => run.getState().clock.now,
+    docker: { images: new Map(), cache: new Set() },
     send(command) {
-      if (run.getState().send(command)) return true
-      say('error', NOT_RUNNING)
-      return false
+      if (!run.getState().send(command)) throw new Failure(NOT_RUNNING)
     },
     wait: (look, needsTime = () => true) =>
       new Promise((resolve, reject) => {
@@ -113,7 +114,7 @@ export function openShell(
         let told = false
         const end = () => {
           unsubscribe()
-          interrupted = null
+          waiting.delete(interrupt)
         }
         const again = () => {
           const found = look()
@@ -129,22 +130,23 @@ export function openShell(
           }
         }
         const unsubscribe = run.subscribe(again)
-        interrupted = () => {
+        const interrupt = () => {
           end()
           reject(new Interrupted('^C'))
         }
+        waiting.add(interrupt)
         again()
       }),
     testRules: async (path) =>
       testRules ? testRules({ ...workspace.getState().files }, path) : ['This page cannot test rules.'],
     async buildImage(folder) {
-      if (!buildImage) throw new UsageError('This page cannot build images.')
+      if (!buildImage) throw new Failure('This page cannot build images.')
       return buildImage({ ...workspace.getState().files }, folder)
     },
     start: () => void run.getState().start(),
     stop: () => void run.getState().stop(),
     newId,
-    interrupt: () => interrupted?.(),
+    interrupt: () => waiting.forEach((interrupt) => interrupt()),
   }
 }
 
