@@ -164,6 +164,10 @@ function circle(imports: readonly Import[]): string[] | null {
   )
 }
 
+/** The files at the top of page/ui count as a folder. */
+const uiFolderOf = (file: string): string | undefined =>
+  file.startsWith('page/ui/') ? (/^page\/ui\/([^/]+)\//.exec(file)?.[1] ?? '.') : undefined
+
 const sourceFiles = fs
   .readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .map((name) => name.replaceAll('\\', '/'))
@@ -180,6 +184,25 @@ describe('layering', () => {
   it('no file is needed by what it needs, types included', () => {
     const files = sourceFiles
     expect(circle(files.flatMap((file) => importsOf(file, fs.readFileSync(path.join(SRC, file), 'utf8'))))).toBeNull()
+  })
+
+  const uiImports = (): [string, string][] =>
+    sourceFiles
+      .filter((file) => file.startsWith('page/ui/'))
+      .flatMap((file) => importsOf(file, fs.readFileSync(path.join(SRC, file), 'utf8')))
+      .filter(({ specifier }) => specifier.startsWith('.'))
+      .map(({ file, specifier }) => [file, path.posix.join(path.posix.dirname(file), specifier)].map(uiFolderOf))
+      .flatMap(([from, to]): [string, string][] => (from && to && from !== to ? [[from, to]] : []))
+
+  it('no two folders of the UI import each other', () => {
+    const edges = new Set(uiImports().map((edge) => edge.join(' imports ')))
+    expect(edges.size).toBeGreaterThan(50)
+    expect([...edges].filter((edge) => edges.has(edge.split(' imports ').reverse().join(' imports ')))).toEqual([])
+  })
+
+  it('the workbench imports no feature', () => {
+    const imported = new Set(uiImports().flatMap(([from, to]) => (from === 'workbench' ? [to] : [])))
+    expect([...imported].sort()).toEqual(['common', 'design', 'editor'])
   })
 
   it('src has at most 19 folders, and tests mirror them', () => {

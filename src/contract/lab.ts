@@ -270,7 +270,7 @@ function hasFunctions(path: string, files: Readonly<Files>): boolean {
  * Whether a file defines the lab. Changes to such files take effect at the next start. `versions`: the project's files,
  * before and after a change.
  */
-export const isShape = (path: string, ...versions: readonly Readonly<Files>[]): boolean =>
+export const definesLab = (path: string, ...versions: readonly Readonly<Files>[]): boolean =>
   PACKAGE_LIST.test(path) ||
   path === PACKAGE_LOCK ||
   path === CLUSTER_FILE ||

@@ -96,7 +96,7 @@ export interface Run {
    * Commands sent after this call apply to that moment; `returned` reports that the run has reached it. Missing if the
    * runtime cannot do this.
    */
-  goTo?(place: Place): void
+  goTo?(place: TravelTarget): void
   /**
    * While nobody attends to a paced run, its events and its clock are reported once a second. The run itself does not
    * change. Missing if the runtime cannot do this.
@@ -135,7 +135,7 @@ const placeSchema = z.object({
   /** How many events of this log the sender already has. It receives only later ones. */
   known: z.int(),
 })
-export type Place = z.infer<typeof placeSchema>
+export type TravelTarget = z.infer<typeof placeSchema>
 
 export interface RunListener {
   /** Reports the progress of starting the lab's services. */

@@ -9,7 +9,7 @@ export interface Source {
 }
 
 /** The place of a value. Without `from`, it is in the file for which the problems are collected. */
-export interface Place {
+export interface SourceLocation {
   line: number
   from?: Source
 }
@@ -34,8 +34,8 @@ export interface Problems {
   readonly notes: Set<string>
   /** What Compose only warns about. Each becomes a note, or explains a problem on its line. */
   readonly warnings: SourceProblem[]
-  add(place: Place, key: string, message: string, help: string): void
-  warn(place: Place, key: string, message: string, help: string): void
+  add(place: SourceLocation, key: string, message: string, help: string): void
+  warn(place: SourceLocation, key: string, message: string, help: string): void
   /** Collects the problems and warnings of another file in the same lists. */
   within(file: string): Problems
 }

@@ -7,7 +7,7 @@ import type { Disk } from './system/disk.ts'
 import type { Limitation } from './system/errors.ts'
 import { SHELL_LIMITS } from './system/limits.ts'
 import { Machine } from './system/machine.ts'
-import type { Event, Place, Request } from './system/messages.ts'
+import type { Event, ScriptLocation, Request } from './system/messages.ts'
 import { PendingWork, type Await } from './system/pending-work.ts'
 
 export type HostCommand = (call: Call, wait: Await) => ReturnType<Utility>
@@ -19,7 +19,7 @@ export interface ShellHost {
   command(name: string): HostCommand | undefined
   write(stream: 'stdout' | 'stderr', text: string): void
   /** Called when a step cannot run as it would on a real machine. */
-  report(limitation: Limitation, place: Place | null): void
+  report(limitation: Limitation, place: ScriptLocation | null): void
   now(): Ns
   /** Resolves once `now` has reached this time, which may be Infinity. */
   sleepUntil(time: Ns): Promise<void>

@@ -1,6 +1,6 @@
 import { newMachine } from './execute.ts'
 import type { Disk } from './system/disk.ts'
-import type { Boot, Event, Launch, Place, Request, ScriptText } from './system/messages.ts'
+import type { Boot, Event, Launch, ScriptLocation, Request, ScriptText } from './system/messages.ts'
 import type { Limitation } from './system/errors.ts'
 
 export interface Rehearsal {
@@ -8,7 +8,7 @@ export interface Rehearsal {
   programs: Launch[]
   scripts: ScriptText[]
   /** What a lab cannot do as the real commands would. */
-  complaints: (Limitation & { place: Place | null })[]
+  complaints: (Limitation & { place: ScriptLocation | null })[]
   /** How the command has ended; null if it would go on, or wait for ever. */
   exit: Extract<Request, { kind: 'exit' }> | null
   /** The last thing that it wrote to its standard error. */

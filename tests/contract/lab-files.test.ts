@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isLabFile, isShape } from '../../src/contract/lab.ts'
+import { isLabFile, definesLab } from '../../src/contract/lab.ts'
 import { hasLab } from '../../src/lab/read-lab.ts'
 
 const SAM = 'Resources: {Hello: {Type: AWS::Serverless::Function}}'
@@ -30,7 +30,7 @@ describe('a file that defines the lab', () => {
     'takes effect at the next start, before and after an edit: %s with "%s" is one: %s',
     (path, content, isOne, others = {}) => {
       const [without, other] = [others, { ...others, [path]: content }]
-      expect([isShape(path, other, without), isShape(path, without, other)]).toEqual([isOne, isOne])
+      expect([definesLab(path, other, without), definesLab(path, without, other)]).toEqual([isOne, isOne])
     },
   )
 })

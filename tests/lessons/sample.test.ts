@@ -1,8 +1,8 @@
-import { isAsItSays } from './suite.ts'
+import { testLesson } from './suite.ts'
 
-isAsItSays('lessons/01-rest-apis/01-first-endpoint')
+testLesson('lessons/01-rest-apis/01-first-endpoint')
 
 // Network faults, a blocked event loop and messages. One mutant of each runs every check; the suites run all the others.
-isAsItSays('lessons/04-resilience/01-timeouts', '--mutant', 'no-timeout', '--seeds', '1')
-isAsItSays('lessons/02-one-to-many/05-blocking-the-loop', '--mutant', 'sleeps-on-the-loop', '--seeds', '1')
-isAsItSays('lessons/03-event-driven/02-idempotent-consumer', '--mutant', 'marks-it-first', '--seeds', '1')
+testLesson('lessons/04-resilience/01-timeouts', '--mutant', 'no-timeout', '--seeds', '1')
+testLesson('lessons/02-one-to-many/05-blocking-the-loop', '--mutant', 'sleeps-on-the-loop', '--seeds', '1')
+testLesson('lessons/03-event-driven/02-idempotent-consumer', '--mutant', 'marks-it-first', '--seeds', '1')

@@ -8,7 +8,7 @@ import { faultline } from '../cli/faultline.ts'
 export const ONE_SANDBOX = ['--jobs=1', '--sandbox-memory=3000']
 
 /** Expects that `faultline check` finds nothing wrong with a lesson. */
-export function isAsItSays(lesson: string, ...options: string[]): void {
+export function testLesson(lesson: string, ...options: string[]): void {
   it(
     `${lesson} is as it says: starter, solution and each mutant, ${options.length > 0 ? options.join(' ') : 'on every seed'}`,
     { timeout: 1_400_000 },
@@ -30,5 +30,5 @@ export function partIsAsItSays(part: string): void {
     .readdirSync(path.join(ROOT, 'lessons', part), { withFileTypes: true })
     .filter((one) => one.isDirectory())
     .map((one) => one.name)
-  for (const lesson of lessons.map((name) => `lessons/${part}/${name}`)) if (!EXAMS.includes(lesson)) isAsItSays(lesson)
+  for (const lesson of lessons.map((name) => `lessons/${part}/${name}`)) if (!EXAMS.includes(lesson)) testLesson(lesson)
 }

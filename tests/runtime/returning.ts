@@ -1,5 +1,5 @@
 import type { LabEvent } from '../../src/contract/events.ts'
-import type { Place } from '../../src/contract/runtime.ts'
+import type { TravelTarget } from '../../src/contract/runtime.ts'
 import type { OutsideWorld } from '../../src/contract/world.ts'
 import { Log } from '../../src/kernel/log.ts'
 import type { Case } from './conformance.ts'
@@ -164,7 +164,7 @@ async function eventful(watched: Watched): Promise<void> {
 }
 
 /** Returns the place of an event in a log. */
-export function placeIn(log: readonly LabEvent[], seq: number, known: number): Place {
+export function placeIn(log: readonly LabEvent[], seq: number, known: number): TravelTarget {
   const commands = log
     .slice(0, seq + 1)
     .flatMap((event) => (event.kind === 'command' ? [{ t: event.t, step: event.step, command: event.command }] : []))
@@ -175,7 +175,7 @@ export function placeIn(log: readonly LabEvent[], seq: number, known: number): P
  * Goes back to a place while time is paused. Returns the length of the log there, and the events that were sent again.
  * Then lets time continue.
  */
-export async function go(watched: Watched, place: Place): Promise<{ events: number; again: LabEvent[] }> {
+export async function go(watched: Watched, place: TravelTarget): Promise<{ events: number; again: LabEvent[] }> {
   watched.run.pace({ mode: 'paused' })
   const returns = watched.returns.length
   watched.run.goTo!(place)

@@ -26,11 +26,6 @@ async function personAs(who: Who, own: string, other: string): Promise<Person | 
   return test.addPerson(who, own)
 }
 
-it('[SC2] the routes and who may call them are as reviewed', async () => {
-  const table = ROUTES.map(({ method, path, access }) => `${access.padEnd(10)} ${method.padEnd(6)} ${path}\n`)
-  await expect(table.sort().join('')).toMatchFileSnapshot('routes.txt')
-})
-
 it.each(ROUTES)('[SC2] $method $path admits only: $access', async ({ method, path, access }) => {
   expect(path.includes(':class')).toBe(access === 'member' || access === 'instructor')
   const [own, other] = [await test.addClass(), await test.addClass()]

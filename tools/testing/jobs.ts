@@ -23,7 +23,7 @@ const TOOLS = {
     'node_modules/pyright/index.js -p python',
   ],
   lint: [
-    'node_modules/oxlint/bin/oxlint --quiet',
+    'node_modules/oxlint/bin/oxlint --deny-warnings',
     'node_modules/knip/bin/knip.js --no-progress',
     'tools/testing/lint-python.ts',
     'tools/format.ts --check',

@@ -91,19 +91,22 @@ export function lessons(root = ROOT): Plugin {
 }
 
 export const readLessons = async (root: string): Promise<LessonOnDisk[]> =>
-  (await own<typeof import('../../src/course/lesson/load.ts')>('course/lesson/load.ts')).loadLessons(root)
+  (await own<typeof import('../../src/course/lesson/load.ts')>('src/course/lesson/load.ts')).loadLessons(root)
 
 const courseAt = async (root: string): Promise<Course> =>
-  (await own<typeof import('../../src/course/lesson/course.ts')>('course/lesson/course.ts')).readCourse(root)
+  (await own<typeof import('../../src/course/lesson/course.ts')>('src/course/lesson/course.ts')).readCourse(root)
 
 async function courseText(root: string, all: LessonOnDisk[]): Promise<CourseText> {
-  const { textOfCourse } =
-    await own<typeof import('../../src/course/lesson/course-text.ts')>('course/lesson/course-text.ts')
+  const { textOfCourse } = await own<typeof import('../../src/course/lesson/course-text.ts')>(
+    'src/course/lesson/course-text.ts',
+  )
   return textOfCourse(await courseAt(root), all)
 }
 
 async function versionsOf(root: string, all: LessonOnDisk[]): Promise<SiteVersions> {
-  const { siteVersions } = await own<typeof import('../../src/grading/editions/course.ts')>('cli/editions/course.ts')
+  const { siteVersions } = await own<typeof import('../../src/grading/editions/course.ts')>(
+    'src/grading/editions/course.ts',
+  )
   return siteVersions(
     root,
     all.filter(({ problems }) => problems.length === 0).map(({ lesson }) => lesson),

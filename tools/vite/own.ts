@@ -7,4 +7,4 @@ import { ROOT } from '../../src/node/system/paths.ts'
  * impossible in Vite's bundle of the configuration.
  */
 export const own = async <T>(file: string): Promise<T> =>
-  (await import(/* @vite-ignore */ pathToFileURL(path.join(ROOT, 'src', file)).href)) as T
+  (await import(/* @vite-ignore */ pathToFileURL(path.join(ROOT, file)).href)) as T

@@ -44,7 +44,7 @@ export function lessonPackages(root = ROOT): Plugin {
 
 async function packagesOf(root: string): Promise<{ list: SitePackage[]; packages: Packages }> {
   const { packagesOfCourse } = await own<typeof import('../../src/node/packages/course-packages.ts')>(
-    'cli/packages/course-packages.ts',
+    'src/node/packages/course-packages.ts',
   )
   return packagesOfCourse(await readLessons(root))
 }
@@ -61,14 +61,15 @@ export function projectPackages(): Plugin {
     resolveId: (id) => (id === EXTRAS ? `\0${EXTRAS}` : null),
     async load(id) {
       if (id !== `\0${EXTRAS}`) return null
-      const { packagesHere } =
-        await own<typeof import('../../src/node/packages/preinstalled.ts')>('cli/packages/preinstalled.ts')
+      const { packagesHere } = await own<typeof import('../../src/node/packages/preinstalled.ts')>(
+        'src/node/packages/preinstalled.ts',
+      )
       const extras = [...(await packagesHere()).values()].map(({ name, requires }) => [name, requires])
       return `export default ${JSON.stringify(Object.fromEntries(extras))}`
     },
     configureServer(server) {
       server.middlewares.use(`/${INDEX_SETTING}`, (_request, response, next) => {
-        own<typeof import('../../src/node/packages/index-setting.ts')>('cli/packages/index-setting.ts')
+        own<typeof import('../../src/node/packages/index-setting.ts')>('src/node/packages/index-setting.ts')
           .then(async ({ indexSetting, textOfSetting }) => response.end(textOfSetting(await indexSetting())))
           .catch(next)
       })

@@ -187,7 +187,7 @@ function sayTotal(reports: LessonReport[], wallMs: number): void {
     )
 }
 
-const jsonOf = ({ id, title, ok, broken, wants, notes, variants }: LessonReport): object => ({
+const jsonOf = ({ id, title, ok, broken, wants, notes, variants }: LessonReport) => ({
   id,
   title,
   ok,

@@ -1,7 +1,7 @@
 import type { WriteStream } from 'node:fs'
 import type { Pace, TimedCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
-import { isShape, type Lab } from '../../contract/lab.ts'
+import { definesLab, type Lab } from '../../contract/lab.ts'
 import type { Run, RunSummary } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { messageOf } from '../../lib/error-message.ts'
@@ -9,8 +9,8 @@ import type { Address } from '../../runtime/host/ports.ts'
 import type { Session } from '../../runtime/host/session.ts'
 import { applyEdits, editsOf } from '../../contract/files.ts'
 import { isManifest } from '../../contract/cluster-files.ts'
-import { editsForCluster } from '../../page/stores/affected-services.ts'
-import { prepareReload } from '../../page/stores/hot-reload.ts'
+import { editsForCluster } from '../../page/stores/run/affected-services.ts'
+import { prepareReload } from '../../page/stores/run/reload-plan.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Project } from '../../node/read-folder.ts'
 import { dim, say, strong } from '../output/print.ts'
@@ -116,7 +116,7 @@ export class HostedLab {
     this.#project = before
     const names = Object.keys(editsOf(before?.files ?? {}, next.files))
     if (!this.#run || !before || names.length === 0) return
-    if (names.some((name) => isShape(name, before.files, next.files))) {
+    if (names.some((name) => definesLab(name, before.files, next.files))) {
       this.#project = next
       return this.#replace(next, names)
     }

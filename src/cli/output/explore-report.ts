@@ -36,7 +36,7 @@ function shareOf(coverage: Coverage): number {
   return covered / (covered + coverage.left)
 }
 
-export function jsonOf({ coverage, failing, from, within, wallMs, pointsOfNoReturn }: ExploreReport): object {
+export function jsonOf({ coverage, failing, from, within, wallMs, pointsOfNoReturn }: ExploreReport) {
   return {
     branches: coverage.run,
     failing: failing.length,

@@ -51,7 +51,7 @@ export function sayPointOfNoReturn(title: string, found: PointOfNoReturn): void 
 }
 
 /** Returns the result in the form of --json. */
-export function pointOfNoReturnJson(found: PointOfNoReturn): object {
+export function pointOfNoReturnJson(found: PointOfNoReturn) {
   const { outcome, moment, remedy, runs, isWhole } = found
   return {
     outcome,

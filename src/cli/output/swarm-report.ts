@@ -45,7 +45,7 @@ export interface SwarmReport {
   wallMs: number
 }
 
-export function jsonOf({ seeds, failures, mismatches, verified, wallMs }: SwarmReport): object {
+export function jsonOf({ seeds, failures, mismatches, verified, wallMs }: SwarmReport) {
   return {
     seeds,
     failures: failures.length,

@@ -2,7 +2,7 @@ import type { TimedCommand, WorldCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
 import type { FileEdits } from '../../contract/files.ts'
 import { onlyLooks } from '../../contract/kubectl.ts'
-import { isShape } from '../../contract/lab.ts'
+import { definesLab } from '../../contract/lab.ts'
 import { digestOf } from '../../contract/link-encoding.ts'
 import type { SittingRecord } from '../../contract/sitting.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
@@ -38,7 +38,7 @@ export const editsIn = (command: WorldCommand): FileEdits => ('files' in command
 /** Only the code of the candidate's own services can change while the lab runs, and the files of a cluster. */
 export const isDeployable = (path: string, { rules }: Plan): boolean =>
   (isClusterFile(path, rules.services) ||
-    (rules.services.some(({ folder }) => path.startsWith(`${folder}/`)) && !isShape(path))) &&
+    (rules.services.some(({ folder }) => path.startsWith(`${folder}/`)) && !definesLab(path))) &&
   !/\\|\/\.{0,2}(\/|$)/.test(path)
 
 /** Whether a command brings new code into the lab. */

@@ -1,17 +1,17 @@
 /** Reads how a service relates to others: those for which it waits, and the networks that it shares. */
 import { asFlag, asItems, asMap, asText, fieldOf, knownFields, wrong, type Field } from '../yaml/fields.ts'
-import type { Place } from '../problems.ts'
+import type { SourceLocation } from '../problems.ts'
 
 const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'] as const
 
-export interface Dependency extends Place {
+export interface Dependency extends SourceLocation {
   service: string
   condition: (typeof CONDITIONS)[number]
   optional?: true
   /** A further name that `links` gives to the other service. */
   alias?: string
 }
-export interface ServiceNetwork extends Place {
+export interface ServiceNetwork extends SourceLocation {
   name: string
   aliases: string[]
 }

@@ -7,7 +7,7 @@ import type { Variables } from './interpolate.ts'
 import { asItems, asText, wrong, type Field } from '../yaml/fields.ts'
 import { noteOf, readCommand, shellImageOf, type Container } from '../shell/read-command.ts'
 import type { LabFiles } from './compose-files.ts'
-import type { Place } from '../problems.ts'
+import type { SourceLocation } from '../problems.ts'
 
 export const COMMAND_EXAMPLE = 'command: uvicorn main:app --host 0.0.0.0 --port 8001'
 
@@ -78,7 +78,7 @@ export const mountedIn = (volumes: readonly Volume[]): Copied[] =>
 function readScripts(
   words: string[],
   container: Container,
-  place: Place,
+  place: SourceLocation,
   { key, problems }: Field,
 ): ScriptProgram[] | null {
   if (/^(\S*\/)?(ba|da|a|z)?sh( -\w+)*$/.test(words.join(' ')))

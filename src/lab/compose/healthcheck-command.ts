@@ -2,7 +2,7 @@ import { ASSUMED_HEALTH, type NetworkProbe, type Probe } from '../../contract/la
 import { parseScript } from '../../shell/syntax/parser.ts'
 import { literalOf, ShellProblem, type Script } from '../../shell/syntax/tree.ts'
 import { healthPort } from '../images/server-images.ts'
-import type { Place, Problems } from '../problems.ts'
+import type { SourceLocation, Problems } from '../problems.ts'
 import { noteOf, readCommand, type Container } from '../shell/read-command.ts'
 import { networkProbeOf } from './network-probe.ts'
 
@@ -16,7 +16,7 @@ export interface Checked {
 }
 
 /** The probe for the test of a health check: a list of words, or a line for the shell. It leaves a note if it differs. */
-export function probeFor(test: string[] | string, checked: Checked, place: Place): Probe {
+export function probeFor(test: string[] | string, checked: Checked, place: SourceLocation): Probe {
   const { name, container, problems } = checked
   const argv = typeof test === 'string' ? ['/bin/sh', '-c', test] : test
   const line = /(^|\/)(ba|da|a)?sh$/.test(argv[0]!) && argv[1] === '-c' ? argv[2] : undefined

@@ -1,7 +1,7 @@
 import type { Variables } from './interpolate.ts'
 import { mergeTrees } from './merge.ts'
 import { folderOf, resolvePath } from '../paths.ts'
-import { listed, type Place, type Problems } from '../problems.ts'
+import { listed, type SourceLocation, type Problems } from '../problems.ts'
 import { has, readDotEnv, type LabFiles } from './compose-files.ts'
 import { readText } from '../read-text.ts'
 import { readTree, type Entry, type MapTree, type Tree } from '../yaml/tree.ts'
@@ -24,7 +24,7 @@ export function loadModel(paths: readonly string[], loading: Loading): Tree | nu
   return (trees as Tree[]).reduce((base, over) => mergeTrees(base, over, loading.problems))
 }
 
-function loadFile(path: string, loading: Loading, place: Place = { line: 1 }, key = ''): Tree | null {
+function loadFile(path: string, loading: Loading, place: SourceLocation = { line: 1 }, key = ''): Tree | null {
   const source = readText(loading.files, path, loading.problems)
   if (source === undefined) {
     if (!has(loading.files, path))
@@ -110,7 +110,7 @@ function extended(name: string, services: MapTree, path: string, loading: Loadin
 /** The services of another file, whose paths are relative to its own folder. */
 function servicesOf(
   file: string,
-  place: Place,
+  place: SourceLocation,
   key: string,
   loading: Loading,
 ): { path: string; services: MapTree } | null {

@@ -1,10 +1,10 @@
 import type { LabService } from '../../contract/lab.ts'
-import type { Place } from '../problems.ts'
+import type { SourceLocation } from '../problems.ts'
 import { asInteger, asItems, asText, knownFields, wrong, type Field } from '../yaml/fields.ts'
 
 export interface Ports {
   ports: number[]
-  published: (LabService['published'][number] & Place)[]
+  published: (LabService['published'][number] & SourceLocation)[]
 }
 
 const HELP = 'Write "HOST:CONTAINER", such as "8001:8001", or just the container\'s port.'

@@ -21,7 +21,7 @@ import { readLoadTest } from '../k6/config.ts'
 import { notePostgres } from './postgres.ts'
 import { readNames } from './hostnames.ts'
 import { readExpose, readPorts } from './ports.ts'
-import type { Place } from '../problems.ts'
+import type { SourceLocation } from '../problems.ts'
 import { COMMAND_EXAMPLE, readProgram, readWords, type Program } from './entrypoint.ts'
 import { readAlertmanager } from '../alertmanager/config.ts'
 import { collectorPorts, readCollector } from '../collector/collector.ts'
@@ -36,11 +36,11 @@ import { mountsFor, readTmpfs, readVolumes, type ReadVolume } from './volumes.ts
 /** A service with the places in its files that checks across services need. */
 export interface ReadService {
   service: LabService
-  place: Place
-  dependsPlaces: Map<string, Place>
-  networkPlaces: Map<string, Place>
-  volumePlaces: Map<string, Place>
-  publishedPlaces: Place[]
+  place: SourceLocation
+  dependsPlaces: Map<string, SourceLocation>
+  networkPlaces: Map<string, SourceLocation>
+  volumePlaces: Map<string, SourceLocation>
+  publishedPlaces: SourceLocation[]
   links?: Dependency[]
 }
 

@@ -1,6 +1,6 @@
 import type { Copied, LabService } from '../../contract/lab.ts'
 import { folderOf, joined, resolvePath } from '../paths.ts'
-import type { Place } from '../problems.ts'
+import type { SourceLocation } from '../problems.ts'
 import { asFlag, asItems, asMap, asText, knownFields, note, ownFields, wrong, type Field } from '../yaml/fields.ts'
 import { has, type LabFiles } from './compose-files.ts'
 
@@ -8,7 +8,7 @@ export type Volume = NonNullable<LabService['volumes']>[number]
 /** If the volume must be declared under `volumes`: the line of its name. */
 export interface ReadVolume {
   volume: Volume
-  declared: (Place & { name: string }) | null
+  declared: (SourceLocation & { name: string }) | null
 }
 
 const HELP =

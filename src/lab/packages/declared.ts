@@ -1,8 +1,8 @@
-import { normalised, type Place, type Requirement } from './requirement.ts'
+import { normalised, type RequirementLocation, type Requirement } from './requirement.ts'
 
 /** A requirement, and the line that contains it. */
 interface Asked extends Requirement {
-  place: Place
+  place: RequirementLocation
   /** The values of its --hash options, such as `sha256:9f86…`, if it has any. */
   hashes?: string[]
 }
@@ -13,11 +13,11 @@ export interface Declared {
   /** Version constraints by package name. They apply only if the package is needed. */
   constraints: Map<string, string>
   /** Lines that name a package in a way that is not supported here. */
-  unread: { place: Place; message: string; isSyntaxError?: true }[]
+  unread: { place: RequirementLocation; message: string; isSyntaxError?: true }[]
   /** Folders in the container with the project's own packages, which are installed as well. */
   own: string[]
   /** The packages of which a comment asks for the sandbox's version, with its place; '' stands for all of them. */
-  fromSandbox: Map<string, Place>
+  fromSandbox: Map<string, RequirementLocation>
   /** The Python of the image, such as 3.9, if it is older than the sandbox's. The list's markers refer to it. */
   python?: string
 }
@@ -47,7 +47,7 @@ export function readComments(text: string, file: string, { fromSandbox }: Declar
 }
 
 /** The comment that asks for the sandbox's version of a package, if there is one. */
-export const prefersSandbox = ({ fromSandbox }: Declared, name: string): Place | undefined =>
+export const prefersSandbox = ({ fromSandbox }: Declared, name: string): RequirementLocation | undefined =>
   fromSandbox.get(name) ?? fromSandbox.get('')
 
 /** The same text for two lists whose packages are resolved alike, wherever they are written. */

@@ -1,7 +1,7 @@
 import { ONLY_IF_NAMED, SPARED, TOOLS } from './alternatives.ts'
 import type { Declared } from './declared.ts'
-import { isMeant } from './markers.ts'
-import { readRequirement, type Place, type Requirement } from './requirement.ts'
+import { evaluateMarker } from './markers.ts'
+import { readRequirement, type RequirementLocation, type Requirement } from './requirement.ts'
 import { allOf, repaired } from './versions.ts'
 
 /** One version of a package. `requires`: its own requirements, as in its METADATA. */
@@ -12,13 +12,13 @@ export interface Distribution {
 }
 
 /** The origin of a requirement: a line of the project, or the package of that line (`by`), however indirectly. */
-export interface Asking {
+export interface RequirementOrigin {
   requirement: Requirement
-  place: Place
+  place: RequirementLocation
   by: string
 }
 
-export interface Demand extends Asking {
+export interface Demand extends RequirementOrigin {
   /** The package that states the requirement; '' for the project. */
   parent: string
   /** Whether the parent needs it only for an extra. */
@@ -73,9 +73,9 @@ function follow(
   const requires = isOurs && extras.length === 0 && !graph.withInternal ? [] : distribution.requires
   return requires.flatMap((text): Demand[] => {
     const stated = readRequirement(text)
-    if (stated === null || !isMeant(stated.marker, extras)) return []
+    if (stated === null || !evaluateMarker(stated.marker, extras)) return []
     const requirement = { ...stated, specifier: repaired(stated.specifier) }
-    const isExtra = !isMeant(requirement.marker)
+    const isExtra = !evaluateMarker(requirement.marker)
     if (!isOurs || isExtra) return [{ ...origin, requirement, isExtra, isInternal: false }]
     // The sandbox has everything that its own packages need. Only their extras can add something.
     return graph.withInternal && graph.inSandbox(requirement.name)

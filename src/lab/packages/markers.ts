@@ -28,7 +28,7 @@ type Token = { kind: 'text' | 'word' | 'operator' | 'bracket'; value: string }
  *
  * `python`: another version to evaluate it for, such as 3.9. Its last release is assumed.
  */
-export function isMeant(marker: string, extras: readonly string[] = [], python?: string): boolean {
+export function evaluateMarker(marker: string, extras: readonly string[] = [], python?: string): boolean {
   if (marker === '') return true
   const versions = python && { python_version: python, python_full_version: `${python}.99` }
   return (extras.length === 0 ? [''] : extras).some((extra) => {

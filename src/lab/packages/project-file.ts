@@ -4,7 +4,7 @@ import { isRecord } from '../../lib/is-record.ts'
 import { readComments, type Declared } from './declared.ts'
 import { decoded } from './decode.ts'
 import { ALL } from './install-options.ts'
-import { isMeant } from './markers.ts'
+import { evaluateMarker } from './markers.ts'
 import { normalised, readRequirement } from './requirement.ts'
 
 type Table = Record<string, unknown>
@@ -120,7 +120,8 @@ class ProjectReader {
       )
       const choice = choices.find(
         ({ markers, python }) =>
-          this.#isMeant(String(markers ?? '')) && (python === undefined || this.#isMeant(pythonMarker(String(python)))),
+          this.#evaluateMarker(String(markers ?? '')) &&
+          (python === undefined || this.#evaluateMarker(pythonMarker(String(python)))),
       )
       if (normalised(name) === 'python' || choice === undefined) continue
       if (choice['optional'] === true && !wanted.includes(normalised(name))) continue
@@ -145,11 +146,11 @@ class ProjectReader {
         place,
         message: `${requirement.name} comes from ${requirement.url}, and packages come from the package index. Name a released version of it, or put its folder beside the program`,
       })
-    else if (this.#isMeant(requirement.marker)) this.#declared.asked.push({ ...requirement, place })
+    else if (this.#evaluateMarker(requirement.marker)) this.#declared.asked.push({ ...requirement, place })
   }
 
-  #isMeant(marker: string): boolean {
-    return isMeant(marker, [], this.#declared.python)
+  #evaluateMarker(marker: string): boolean {
+    return evaluateMarker(marker, [], this.#declared.python)
   }
 
   /** The TOML parser does not report lines, so the text is searched. */

@@ -11,7 +11,7 @@ export interface Requirement {
 }
 
 /** The place of a requirement in a file of the project. */
-export interface Place {
+export interface RequirementLocation {
   file: string
   line: number
 }

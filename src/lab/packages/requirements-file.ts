@@ -1,7 +1,7 @@
 import type { Files } from '../../contract/files.ts'
 import { readComments, type Declared } from './declared.ts'
 import { decoded } from './decode.ts'
-import { isMeant } from './markers.ts'
+import { evaluateMarker } from './markers.ts'
 import { readProject } from './project-file.ts'
 import { readRequirement } from './requirement.ts'
 
@@ -61,7 +61,7 @@ export function take(
   const requirement = ADDRESS.test(text) ? null : readRequirement(text)
   if (requirement === null || requirement.url !== '')
     declared.unread.push({ place, message: `${text} is ${whatIs(text, requirement?.url ?? text)}` })
-  else if (!isMeant(requirement.marker, [], declared.python)) return
+  else if (!evaluateMarker(requirement.marker, [], declared.python)) return
   else if (isConstraint) declared.constraints.set(requirement.name, requirement.specifier)
   else declared.asked.push({ ...requirement, place, ...hashesIn(line) })
 }

@@ -1,7 +1,7 @@
-import type { Asking, Distribution } from './demands.ts'
+import type { RequirementOrigin, Distribution } from './demands.ts'
 
 /** A package that runs in another version than the required one. */
-export interface Substitution extends Asking {
+export interface Substitution extends RequirementOrigin {
   version: string
   /** A clause to follow "because"; '' where versions are fixed, as in a lesson. */
   reason: string
@@ -16,7 +16,7 @@ export interface Resolution<T extends Distribution> {
   needed: string[]
   others: Substitution[]
   /** Packages that cannot run here or cannot be found. */
-  lacking: (Asking & { reason: string; instead: string })[]
+  lacking: (RequirementOrigin & { reason: string; instead: string })[]
   /** Other versions of the sandbox's packages that cannot be had for now. Until they can, none is replaced. */
-  pending: (Asking & { reason: string })[]
+  pending: (RequirementOrigin & { reason: string })[]
 }

@@ -1,11 +1,11 @@
-import { Answers, type Source } from './answers.ts'
+import { ResolutionCache, type Source } from './resolution-cache.ts'
 import type { Declared } from './declared.ts'
 import type { Distribution } from './demands.ts'
 import type { Lock } from './lock.ts'
 import type { Resolution } from './resolution.ts'
 import { Resolver, type Supply } from './resolver.ts'
 
-export type { Refusal, Source, Wanted } from './answers.ts'
+export type { Refusal, Source, Wanted } from './resolution-cache.ts'
 export type { Distribution } from './demands.ts'
 export type { Resolution, Substitution } from './resolution.ts'
 export { fits } from './versions.ts'
@@ -21,7 +21,7 @@ export async function resolve<T extends Distribution>(
   source: Source<T>,
   lock?: Lock,
 ): Promise<Resolution<T>> {
-  const supply: Supply<T> = { inSandbox, answers: new Answers(source) }
+  const supply: Supply<T> = { inSandbox, answers: new ResolutionCache(source) }
   const fixed = () => new Resolver(declared, supply, null).run()
   if (lock === undefined) return fixed()
   const kept = lock.keptFor(declared)

@@ -1,16 +1,16 @@
 import { packNamed } from '../../contract/packs.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { insteadOf, NOT_LATER, ONLY_NEWEST } from './alternatives.ts'
-import { isThere, type Answers, type Refusal, type Wanted } from './answers.ts'
+import { isThere, type ResolutionCache, type Refusal, type Wanted } from './resolution-cache.ts'
 import { prefersSandbox, type Declared } from './declared.ts'
-import { demandsOf, type Asking, type Demand, type Distribution } from './demands.ts'
+import { demandsOf, type RequirementOrigin, type Demand, type Distribution } from './demands.ts'
 import { isCompatible, limitsOf, unfit } from './known-versions.ts'
 import type { Resolution } from './resolution.ts'
 import { allOf, beforeSeriesOf, fits, isExact, withLimit } from './versions.ts'
 
 export interface Supply<T extends Distribution> {
   inSandbox(name: string): Distribution | undefined
-  answers: Answers<T>
+  answers: ResolutionCache<T>
 }
 
 interface Choice<T> {
@@ -247,7 +247,7 @@ export class Resolver<T extends Distribution> {
 
 const COMPILED = 'cannot run here: it is compiled for other machines'
 
-const askingOf = ({ requirement, place, by }: Demand): Asking => ({ requirement, place, by })
+const askingOf = ({ requirement, place, by }: Demand): RequirementOrigin => ({ requirement, place, by })
 
-const firstOfEach = <A extends Asking>(all: readonly A[]): A[] =>
+const firstOfEach = <A extends RequirementOrigin>(all: readonly A[]): A[] =>
   [...groupBy(all, ({ requirement }) => requirement.name).values()].map(([first]) => first!)

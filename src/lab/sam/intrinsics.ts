@@ -1,4 +1,4 @@
-import { nearest, type Place, type Problems } from '../problems.ts'
+import { nearest, type SourceLocation, type Problems } from '../problems.ts'
 import { numberText, type ListTree, type MapTree, type ScalarTree, type Tree } from '../yaml/tree.ts'
 
 /** Why a name has no value, and the way out. */
@@ -216,7 +216,7 @@ export function holds(tree: Tree, key: string, scope: Scope): boolean {
   }
 }
 
-export function orReport(value: boolean | Unknown, place: Place, key: string, problems: Problems): boolean {
+export function orReport(value: boolean | Unknown, place: SourceLocation, key: string, problems: Problems): boolean {
   if (typeof value === 'boolean') return value
   problems.add(place, key, value.message, value.help)
   return false

@@ -3,7 +3,7 @@ import type { Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
 import type { Declared } from '../packages/declared.ts'
 import { decoded } from '../packages/decode.ts'
-import { isMeant } from '../packages/markers.ts'
+import { evaluateMarker } from '../packages/markers.ts'
 import { normalised, readRequirement } from '../packages/requirement.ts'
 import { declaredBy } from '../packages/service-requirements.ts'
 import { readLab } from '../read-lab.ts'
@@ -29,7 +29,7 @@ function addOne(files: Files, service: LabService, text: string, builtIn: Readon
   const requirement = readRequirement(text)
   if (requirement === null || requirement.url !== '')
     throw new Error('Enter the name of a package, with or without a version: `humanize` or `humanize>=4`.')
-  if (!isMeant(requirement.marker)) throw new Error(`\`${requirement.marker}\` is false in the sandbox.`)
+  if (!evaluateMarker(requirement.marker)) throw new Error(`\`${requirement.marker}\` is false in the sandbox.`)
   const { asked, unread } = declaredNow(service, files)
   const listed = asked.find(({ name }) => name === requirement.name)
   if (listed)

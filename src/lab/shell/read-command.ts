@@ -8,11 +8,11 @@ import { rehearse, type Rehearsal } from '../../shell/rehearsal.ts'
 import { parseScript } from '../../shell/syntax/parser.ts'
 import { literalOf, ShellProblem } from '../../shell/syntax/tree.ts'
 import { Disk, nameOf } from '../../shell/system/disk.ts'
-import type { Place as ScriptPlace } from '../../shell/system/messages.ts'
+import type { ScriptLocation as ScriptPlace } from '../../shell/system/messages.ts'
 import { adviceFor } from '../../shell/utilities/lacking.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import type { Variables } from '../compose/interpolate.ts'
-import type { Place, Problems } from '../problems.ts'
+import type { SourceLocation, Problems } from '../problems.ts'
 
 /** What a command finds in its container. `copies`: where the workspace's files are, including mounted ones. */
 export interface Container {
@@ -27,7 +27,7 @@ export interface Container {
 /** `error`: the command cannot run. `lacking`: one step of it cannot. `differs`: it runs here, but not in Docker. */
 export interface Remark {
   kind: 'error' | 'lacking' | 'differs'
-  place: Place
+  place: SourceLocation
   message: string
   help: string
   isMissingFile?: true
@@ -52,7 +52,7 @@ const BINARY = { base64: '/w==' }
 export function readCommand(
   argv: readonly string[],
   container: Container,
-  place: Place,
+  place: SourceLocation,
   isServer = false,
 ): CommandReading {
   const { files, copies, folders, environment, cwd, image } = container
@@ -68,7 +68,7 @@ export function readCommand(
     { argv: [...argv], env, cwd, image, ...(isServer ? { hasEveryProgram: true } : {}) },
     new Disk(placed, 0),
   )
-  const placeOf = (at: ScriptPlace | null): Place => {
+  const placeOf = (at: ScriptPlace | null): SourceLocation => {
     const file = at?.file ? workspacePath(copies, at.file, Object.keys(files)) : null
     return file === null ? place : { line: at!.line, from: { file, base: '' } }
   }
@@ -96,7 +96,10 @@ export function readCommand(
 }
 
 /** Looks through a whole script, including the branches that the rehearsal has not taken. */
-function remarksOn({ text, dialect }: Rehearsal['scripts'][number], placeOf: (line: number) => Place): Remark[] {
+function remarksOn(
+  { text, dialect }: Rehearsal['scripts'][number],
+  placeOf: (line: number) => SourceLocation,
+): Remark[] {
   try {
     const { commands, bashisms } = parseScript(text)
     const functions = new Set(text.match(/(?<=function )[\w-]+|(?<![\w-])[\w-]+(?= ?\(\))/g))

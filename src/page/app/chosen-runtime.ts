@@ -1,14 +1,14 @@
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
-import type { Fallback, Place } from '../stores/index.ts'
+import type { Fallback, RuntimeChoice } from '../stores/index.ts'
 
 /**
  * Runs each piece of work in the place that is chosen at that moment. If that place is unavailable, the page tells the
  * learner why and does the work itself, with the same files (SPEC W2).
  */
 export function chosenRuntime(
-  choice: () => Place,
-  runtimeAt: (place: Place) => SandboxRuntime,
+  choice: () => RuntimeChoice,
+  runtimeAt: (place: RuntimeChoice) => SandboxRuntime,
   addressFor: (error: RuntimeUnavailable) => string,
   tell: (fallback: Fallback) => void,
 ): SandboxRuntime {

@@ -23,14 +23,14 @@ import {
   createStores,
   pageTimers,
   type AppStores,
-  type Place,
+  type RuntimeChoice,
   type ProjectStorage,
   type StorePorts,
 } from '../stores/index.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
-import { isPageOutdated } from '../ui/page-version.ts'
+import { isPageOutdated } from '../ui/common/page-version.ts'
 import { builtLab, keepLab } from './built-labs.ts'
 import { chosenRuntime } from './chosen-runtime.ts'
 import { chosenVariant, linkedVariant } from './chosen-variant.ts'
@@ -108,8 +108,8 @@ export async function compose(platform?: Platform, school?: SchoolClient): Promi
   const database = platform?.database ?? openDatabase(owner, place)
   const host = hostAddress(location.search)
   const runtime = lazyRuntime(() => ownRuntime(host))
-  const elsewhere = new Map<Place, SandboxRuntime>()
-  const runtimeAt = (place: Place): SandboxRuntime => {
+  const elsewhere = new Map<RuntimeChoice, SandboxRuntime>()
+  const runtimeAt = (place: RuntimeChoice): SandboxRuntime => {
     if (place === 'local') return runtime
     const there =
       elsewhere.get(place) ?? lazyRuntime(() => (place === 'webcontainer' ? webContainer() : hostRuntime(place)))

@@ -5,7 +5,7 @@ import type { PackUse } from '../../contract/packs.ts'
 import { withSitePackages, type Site } from '../../lab/packages/site.ts'
 import { fetchOk, retryUnlessUpdated, tabManifest, verified } from '../../lib/site-download.ts'
 import type { ImageManifest } from '../../process/image.ts'
-import { isPageOutdated } from '../ui/page-version.ts'
+import { isPageOutdated } from '../ui/common/page-version.ts'
 
 /** The packages of this site. Each is fetched for the first lab that uses it. */
 const fetched = new Map<string, Promise<Uint8Array>>()

@@ -13,8 +13,8 @@ import {
 } from './contract.ts'
 import type { ProjectFiles } from './files.ts'
 import type { StorePorts } from './ports.ts'
-import { labOf, requestOf } from './run-request.ts'
-import { outOfReach, type Failure } from './run-failures.ts'
+import { labOf, requestOf } from './run/request.ts'
+import { outOfReach, type Failure } from './run/failures.ts'
 import { createPointsOfNoReturn, type Checked, type PointOfNoReturnSearch } from './points-of-no-return.ts'
 
 export interface ChecksState {

@@ -13,7 +13,7 @@ export type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
 export { checksIn, servicesIn } from '../../contract/folder.ts'
 export type { Folder, LeftOut } from '../../contract/folder.ts'
 export { containerPath, copiesOf } from '../../contract/container.ts'
-export { isLabFile, isShape, labFileIn, processesOf, serverOf } from '../../contract/lab.ts'
+export { isLabFile, definesLab, labFileIn, processesOf, serverOf } from '../../contract/lab.ts'
 export { speaksHttp } from '../../contract/servers.ts'
 export type { Lab, LabService, SourceProblem } from '../../contract/lab.ts'
 export type { BuiltImage, Layer } from '../../contract/image.ts'
@@ -24,7 +24,7 @@ export type {
   BootProgress,
   ClockState,
   JoinedRun,
-  Place,
+  TravelTarget,
   Run,
   RunListener,
   RunSummary,

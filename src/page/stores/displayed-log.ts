@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { LabEvent, Ns } from './contract.ts'
 import type { Timers } from './ports.ts'
-import { isSkipping, type RunState } from './run-state.ts'
-import { parting } from './time-travel.ts'
+import { isSkipping, type RunState } from './run/state.ts'
+import { commonPrefixLength } from './run/time-travel.ts'
 
 /** The run as the panels show it. It lags behind the run itself if drawing takes longer than a frame. */
 export interface DisplayedLog {
@@ -56,7 +56,7 @@ export function createDisplayedLog(
     if (events !== source) {
       source = events
       // A run that has gone back to an earlier moment keeps the events before that moment.
-      taken = taken.slice(0, parting(taken, events))
+      taken = taken.slice(0, commonPrefixLength(taken, events))
     }
     for (const end = endOfPiece(events, taken.length); taken.length < end;) taken.push(events[taken.length]!)
     const all = taken.length === events.length

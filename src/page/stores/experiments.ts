@@ -4,7 +4,7 @@ import { messageOf } from '../../lib/error-message.ts'
 import { textOf } from './contract.ts'
 import type { ProjectFiles } from './files.ts'
 import type { ExperimentTools } from './ports.ts'
-import type { RunStore } from './run-state.ts'
+import type { RunStore } from './run/state.ts'
 import type { WorkspaceStore } from './workspace.ts'
 
 interface Outcome {

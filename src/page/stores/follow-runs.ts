@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { ChecksStore } from './checks.ts'
-import type { RunStore } from './run-state.ts'
+import type { RunStore } from './run/state.ts'
 import type { UiStore } from './ui.ts'
 
 /** Makes the panels follow a new run, and runs that go back. Returns functions that end this. */

@@ -31,13 +31,13 @@ export type {
   Unwritten,
 } from './persist/types.ts'
 export { PANELS, PANEL_KEYS, PANEL_TITLES, type PanelId } from './contract.ts'
-export { countOf, parting, pastMoment } from './time-travel.ts'
-export type { LeftRun } from './left-run.ts'
+export { countOf, commonPrefixLength, pastMoment } from './run/time-travel.ts'
+export type { LeftRun } from './run/left-run.ts'
 export { type Enlargeable, type LogSource, type Sheet, type UiState } from './ui.ts'
-export { chosenPlace, type Place } from './runtime-choice.ts'
+export { chosenPlace, type RuntimeChoice } from './runtime-choice.ts'
 
-export type { HeldBack } from './hot-reload.ts'
-export { isSkipping, isStarting, type RunState, type Speed } from './run-state.ts'
+export type { HeldBack } from './run/reload-plan.ts'
+export { isSkipping, isStarting, type RunState, type Speed } from './run/state.ts'
 export { fetchWhole, headerOf, send as sendIntoLab, type LabRequest, type WholeAnswer } from './browse/http.ts'
 export { openWebSocket, type LabWebSocket } from './browse/websocket.ts'
 export type { Dial } from './browse/sockets.ts'

@@ -8,12 +8,12 @@ import {
   type PackageReport,
 } from '../../contract/packages.ts'
 import { messageOf } from '../../lib/error-message.ts'
-import { isShape } from './contract.ts'
+import { definesLab } from './contract.ts'
 import { editsOf, type ProjectFiles } from './files.ts'
 import { onChange } from './follow-runs.ts'
 import type { StorePorts } from './ports.ts'
 import { createProblemReader } from './problems.ts'
-import type { RunStore } from './run-state.ts'
+import type { RunStore } from './run/state.ts'
 import { canEdit, type WorkspaceStore } from './workspace.ts'
 
 /** How long (ms) a list of packages must stay unchanged before it is read, so that half a name raises no question. */
@@ -247,4 +247,4 @@ const subjectOf = (prompt: PackagePrompt | null): string =>
   JSON.stringify(prompt?.kind === 'question' ? prompt.names : prompt)
 
 const hasNewLists = (before: ProjectFiles, now: ProjectFiles): boolean =>
-  Object.keys(editsOf(before, now)).some((path) => isShape(path, before, now))
+  Object.keys(editsOf(before, now)).some((path) => definesLab(path, before, now))

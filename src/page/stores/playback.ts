@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla'
 import type { ChecksState, ChecksStore } from './checks.ts'
 import type { Lab, LabEvent, Ns, SandboxRuntime, SavedRequest } from './contract.ts'
 import type { LessonStores } from './lesson-stores.ts'
-import { createRun } from './run.ts'
+import { createRun } from './run/index.ts'
 import { createUi } from './ui.ts'
 
 /** A recorded run. */

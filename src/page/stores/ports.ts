@@ -29,7 +29,7 @@ import type { ImportProject } from './playground/import.ts'
 import type { ProjectStorage } from './playground/types.ts'
 import type { SchoolClient } from './school/client.ts'
 import type { SelfTest } from './self-test.ts'
-import type { Place } from './runtime-choice.ts'
+import type { RuntimeChoice } from './runtime-choice.ts'
 import type { CheckpointStorage, DraftStorage, FolderJournal, Journal, TabChannel } from './persist/types.ts'
 
 /**
@@ -48,7 +48,7 @@ export interface StorePorts {
    * A runtime that chooses for each piece of work where to run it. If the chosen place is unavailable, it says why and
    * uses `runtime`.
    */
-  runtimeFor?(choice: () => Place, tell: (fallback: Fallback) => void): SandboxRuntime
+  runtimeFor?(choice: () => RuntimeChoice, tell: (fallback: Fallback) => void): SandboxRuntime
   /**
    * Reads the workspace's Compose file into a lab, or returns its problems (readLab in src/lab). Loaded when first
    * used.
@@ -168,7 +168,7 @@ export interface ExperimentTools {
 /** Why the chosen runtime is unavailable, and what to do about it. */
 export interface Fallback {
   /** The place that was chosen. */
-  place: Place
+  place: RuntimeChoice
   detail: string
   help: string
   /** The address of this page in the form that the runtime needs; '' if another address would not help. */

@@ -1,6 +1,6 @@
 import { PANELS, type LabEvent, type LinkMoment, type RunLink } from './contract.ts'
 import type { RunLinks } from './ports.ts'
-import type { RunState, RunStore } from './run-state.ts'
+import type { RunState, RunStore } from './run/state.ts'
 import type { UiStore } from './ui.ts'
 
 /** How a replayed run compares with the shared one. */

@@ -1,7 +1,7 @@
 import type { Lesson, RuntimeKind } from './contract.ts'
 
 /** Where labs run: in this page, in a WebContainer, or in the program at this address on the learner's computer. */
-export type Place = RuntimeKind | `ws://${string}`
+export type RuntimeChoice = RuntimeKind | `ws://${string}`
 
 /** The learner's choice (settings.ts). */
 export interface Choice {
@@ -10,7 +10,7 @@ export interface Choice {
 }
 
 /** Returns the place that the learner has chosen. Without a choice, the lesson decides; its default is this page. */
-export function chosenPlace({ runtime, hosts }: Choice, lesson: Pick<Lesson, 'runtime'>): Place {
+export function chosenPlace({ runtime, hosts }: Choice, lesson: Pick<Lesson, 'runtime'>): RuntimeChoice {
   if (runtime === 'lesson') return lesson.runtime ?? 'local'
-  return runtime === 'host' ? ((hosts.at(-1) as Place | undefined) ?? 'local') : runtime
+  return runtime === 'host' ? ((hosts.at(-1) as RuntimeChoice | undefined) ?? 'local') : runtime
 }

@@ -48,7 +48,7 @@ export const settingsSchema = z.object({
 export type Settings = z.infer<typeof settingsSchema>
 export type Theme = Settings['theme']
 /** A block of the text, and how many of its pixels are scrolled out of view at the top. */
-export type Place = Settings['reading'][string]
+export type ReadingPosition = Settings['reading'][string]
 
 export interface SettingsState extends Settings {
   setTheme(theme: Theme): void
@@ -60,7 +60,7 @@ export interface SettingsState extends Settings {
   setLastLesson(lessonId: string): void
   setRuntime(runtime: Settings['runtime']): void
   /** `place` is null at the beginning of the text. */
-  setReading(lessonId: string, place: Place | null): void
+  setReading(lessonId: string, place: ReadingPosition | null): void
   chooseTab(name: string): void
   setTyped(typed: readonly string[]): void
   allowHost(address: string): void

@@ -2,9 +2,9 @@ import { isWire } from '../../contract/breakpoint.ts'
 import { countAt } from '../../views/reducers/binary-search.ts'
 import { DEFAULT_EPOCH, type LabEvent, type Lesson, type LinkMoment, type RunLink } from './contract.ts'
 import { editsOf } from './files.ts'
-import { commandsOf } from './past-run.ts'
+import { commandsOf } from './run/past-run.ts'
 import type { RunLinks, StorePorts } from './ports.ts'
-import type { RunState } from './run-state.ts'
+import type { RunState } from './run/state.ts'
 import type { UiState } from './ui.ts'
 
 type Looked = Pick<UiState, 'cursor' | 'selectedSeq' | 'source'>

@@ -1,7 +1,7 @@
 import type { CheckRequest, LabEvent, Lesson, SavedFault, SavedRequest } from './contract.ts'
 import type { ChecksPorts } from './checks.ts'
 import type { ProjectFiles } from './files.ts'
-import { labOf, requestOf } from './run-request.ts'
+import { labOf, requestOf } from './run/request.ts'
 
 /** What to do to a fresh copy of the lab: inject the faults, then send the requests one after another. */
 export interface Trial {

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Layout } from '../../contract/workbench.ts'
 import type { Ns, PanelId } from './contract.ts'
-import type { LeftRun } from './left-run.ts'
+import type { LeftRun } from './run/left-run.ts'
 
 /**
  * The log that the panels show: the live run's, one that the learner left by going back, or the world of one failed

@@ -8,7 +8,7 @@ import { LazyCourseIndex } from './pages/LazyCourseIndex.tsx'
 import { LessonLoader } from './pages/LessonLoader.tsx'
 import { NotFound } from './pages/NotFound.tsx'
 import { TopBars } from './TopBars.tsx'
-import { useTheme } from './theme.ts'
+import { useTheme } from './common/theme.ts'
 
 /** Neither the first page nor a lesson needs these. */
 const around = () => import('./pages/around.ts')

@@ -5,8 +5,8 @@ import { useAppStores } from '../stores/index.ts'
 import { isInForeignFrame, isWebKit } from '../stores/persist/environment.ts'
 import { Button } from './design/Button.tsx'
 import { Guard } from './design/Guard.tsx'
-import { isPageOutdated } from './page-version.ts'
-import { TopBar } from './TopBar.tsx'
+import { isPageOutdated } from './common/page-version.ts'
+import { TopBar } from './common/TopBar.tsx'
 
 const PlatformBar = lazy(async () => ({ default: (await import('./platform/PlatformBar.tsx')).PlatformBar }))
 const WorkBars = lazy(() => import('./school/learner/WorkBars.tsx'))

@@ -1,6 +1,6 @@
 import type { TimedCommand } from '../../contract/commands.ts'
 import type { Weighed } from '../../contract/process.ts'
-import type { Place } from '../../contract/runtime.ts'
+import type { TravelTarget } from '../../contract/runtime.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import { estimateSize } from './estimate-size.ts'
 
@@ -76,7 +76,7 @@ export class Checkpoints {
    * Returns the latest checkpoint on the way to a place, from which the run will continue. There is always one, because
    * the beginning of the run is kept.
    */
-  take(place: Place): Pick<Kept, 'checkpoint' | 'work'> {
+  take(place: TravelTarget): Pick<Kept, 'checkpoint' | 'work'> {
     const before = this.#kept.filter(({ checkpoint }) => leadsTo(checkpoint, place))
     const nearest = before.reduce((one, other) => (isLater(other.checkpoint, one.checkpoint) ? other : one))
     this.#last = nearest
@@ -138,7 +138,7 @@ export class Checkpoints {
 }
 
 /** Whether a checkpoint lies on the way to this place: all commands before it are the same. */
-function leadsTo({ state, log }: Checkpoint, { t, seq = Infinity, commands, known }: Place): boolean {
+function leadsTo({ state, log }: Checkpoint, { t, seq = Infinity, commands, known }: TravelTarget): boolean {
   if (
     state.now > t ||
     log.gone + log.events.length > Math.min(seq + 1, known) ||

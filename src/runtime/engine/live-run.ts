@@ -3,7 +3,7 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { TableChoice } from '../../contract/inspection.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import { isWire, meets, type Stop } from '../../contract/breakpoint.ts'
-import type { ClockState, Place, RunSummary } from '../../contract/runtime.ts'
+import type { ClockState, TravelTarget, RunSummary } from '../../contract/runtime.ts'
 import type { World } from '../../kernel/index.ts'
 import { CLUSTER_CHECKPOINT_BYTES } from './checkpoints.ts'
 import type { EngineHost } from './host.ts'
@@ -133,7 +133,7 @@ export class LiveRun {
     this.#act(() => this.#world.apply(command))
   }
 
-  goTo(place: Place): void {
+  goTo(place: TravelTarget): void {
     this.#act(() => this.#goTo(place))
   }
 
@@ -263,7 +263,7 @@ export class LiveRun {
   }
 
   /** Returns to a moment of this log, or of another one with the same beginning. */
-  async #goTo(place: Place): Promise<void> {
+  async #goTo(place: TravelTarget): Promise<void> {
     if (this.#timeTravel === null) return
     this.#flush()
     this.#told = place.known

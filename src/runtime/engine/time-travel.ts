@@ -1,4 +1,4 @@
-import type { Place } from '../../contract/runtime.ts'
+import type { TravelTarget } from '../../contract/runtime.ts'
 import type { World } from '../../kernel/index.ts'
 import { Checkpoints } from './checkpoints.ts'
 
@@ -55,7 +55,7 @@ export class TimeTravel {
   }
 
   /** `turn` handles messages. It returns null if the run has to stop. */
-  async goTo(place: Place, turn: () => Promise<void> | null): Promise<void> {
+  async goTo(place: TravelTarget, turn: () => Promise<void> | null): Promise<void> {
     const begun = this.#realNow()
     this.isReturning = true
     try {
@@ -72,7 +72,7 @@ export class TimeTravel {
     }
   }
 
-  async #playTo({ t, seq = Infinity }: Place, turn: () => Promise<void> | null): Promise<void> {
+  async #playTo({ t, seq = Infinity }: TravelTarget, turn: () => Promise<void> | null): Promise<void> {
     const world = this.#world
     for (;;) {
       const begun = this.#realNow()

@@ -5,7 +5,7 @@ import { Call, type Context, type Descriptors } from '../system/call.ts'
 import type { Failure } from '../system/errors.ts'
 import { checkLength } from '../system/limits.ts'
 import type { Machine } from '../system/machine.ts'
-import type { Place } from '../system/messages.ts'
+import type { ScriptLocation } from '../system/messages.ts'
 import type { Run, Task } from '../system/task.ts'
 
 export type Dialect = 'dash' | 'ash' | 'bash'
@@ -54,7 +54,7 @@ export class ShellState {
   depth: number
   cwd: string
   fds: Descriptors
-  place: Place
+  place: ScriptLocation
   startedAt: number
 
   constructor(

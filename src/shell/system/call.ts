@@ -4,7 +4,7 @@ import { absolute, type Status } from './disk.ts'
 import { Exit, Failure, Unsupported } from './errors.ts'
 import { checkLength } from './limits.ts'
 import type { Machine } from './machine.ts'
-import type { Place } from './messages.ts'
+import type { ScriptLocation } from './messages.ts'
 import { Stream } from './stream.ts'
 import { until, type Run, type Task } from './task.ts'
 
@@ -17,7 +17,7 @@ export interface Context {
   env: Record<string, string>
   cwd: string
   fds: Descriptors
-  place: Place
+  place: ScriptLocation
   depth: number
   /** Returns the command of that name that the shell's host provides. It hides a builtin or a utility. */
   hostCommand(name: string): Utility | undefined

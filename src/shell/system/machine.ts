@@ -3,7 +3,7 @@ import { nextUint32, type Words } from '../../lib/random.ts'
 import { nsToMs, type Ns } from '../../lib/time.ts'
 import { Exit, Failure, OverLimit, RecursionLimit, type Limitation } from './errors.ts'
 import { SHELL_LIMITS } from './limits.ts'
-import type { Boot, Event, Launch, Place, Request, ScriptText, UseDisk } from './messages.ts'
+import type { Boot, Event, Launch, ScriptLocation, Request, ScriptText, UseDisk } from './messages.ts'
 import { Network } from './network.ts'
 import { explainStop } from './stop-advice.ts'
 import { Stream } from './stream.ts'
@@ -187,7 +187,7 @@ export class Machine {
   }
 
   /** Reports a difference from a real container, once. A script cannot hide it, as it can its standard error. */
-  report(limitation: Limitation, place: Place | null): void {
+  report(limitation: Limitation, place: ScriptLocation | null): void {
     if (this.#reported.has(limitation.message)) return
     this.#reported.add(limitation.message)
     this.#requests.push({ kind: 'problem', code: 'shell', ...limitation, place })

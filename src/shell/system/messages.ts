@@ -9,7 +9,7 @@ import type { Limitation } from './errors.ts'
 /** What passes between a machine and the container around it. All of it is plain data. */
 
 /** A line of a script. `file` is its path in the container; null for the text of `sh -c`. */
-export interface Place {
+export interface ScriptLocation {
   file: string | null
   line: number
 }
@@ -28,14 +28,14 @@ export interface Launch {
   cwd: string
   stdin: string
   routes: Record<'stdout' | 'stderr', Route | null>
-  place: Place
+  place: ScriptLocation
 }
 
 export type Request =
   | Extract<ProcessOutput, { kind: 'stdout' | 'stderr' | 'resolve' | 'connect' | 'send' | 'close' }>
   | { kind: 'launch'; pid: number; launch: Launch }
   | { kind: 'signal'; pid: number; signal: Signal }
-  | ({ kind: 'problem'; code: 'shell' | 'signal'; place: Place | null } & Limitation)
+  | ({ kind: 'problem'; code: 'shell' | 'signal'; place: ScriptLocation | null } & Limitation)
   | { kind: 'exit'; code: number; limit?: string; isRecursion?: true }
 
 export type Event =

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readKit } from '../../../src/node/kit.ts'
 import { textsOf, type Files } from '../../../src/contract/files.ts'
-import { isShape, labFileIn, servicesAndImages } from '../../../src/contract/lab.ts'
+import { definesLab, labFileIn, servicesAndImages } from '../../../src/contract/lab.ts'
 import { gradedFiles, gradedLab } from '../../../src/contract/learner-files.ts'
 import { exportProject } from '../../../src/lab/export/project.ts'
 import { withoutExport } from '../../../src/lab/export/undo.ts'
@@ -35,7 +35,7 @@ describe('a project as a cluster', () => {
       cluster: { manifests: ['k8s/orders.yaml'] },
       services: [{ name: 'orders', workload: 'Deployment', replicas: 0, command: ['uvicorn', 'main:app'] }],
     })
-    expect([labFileIn(files), isShape('k8s/orders.yaml', files)]).toEqual(['k8s/orders.yaml', true])
+    expect([labFileIn(files), definesLab('k8s/orders.yaml', files)]).toEqual(['k8s/orders.yaml', true])
   })
 
   it('[KU1] changes nothing for a project that runs in another way, until the cluster is chosen', () => {

@@ -4,7 +4,7 @@ import { contentOf } from '../../../src/contract/files.ts'
 import type { Install } from '../../../src/contract/lab.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { nothing, type Declared } from '../../../src/lab/packages/declared.ts'
-import { isMeant } from '../../../src/lab/packages/markers.ts'
+import { evaluateMarker } from '../../../src/lab/packages/markers.ts'
 import { declaredBy, declaredIn } from '../../../src/lab/packages/service-requirements.ts'
 import { specifierOf } from '../../../src/lab/packages/project-file.ts'
 import { readRequirement } from '../../../src/lab/packages/requirement.ts'
@@ -51,12 +51,12 @@ describe('[P10] a requirement', () => {
     ['extra == "redis"', false],
     ['what is this', true],
   ])('its marker %s', (marker, meant) => {
-    expect(isMeant(marker)).toBe(meant)
+    expect(evaluateMarker(marker)).toBe(meant)
   })
 
   it('is brought by an extra', () => {
-    expect(isMeant('extra == "Some_Extra" and sys_platform != "win32"', ['other', 'some-extra'])).toBe(true)
-    expect(isMeant('extra == "redis"', ['other'])).toBe(false)
+    expect(evaluateMarker('extra == "Some_Extra" and sys_platform != "win32"', ['other', 'some-extra'])).toBe(true)
+    expect(evaluateMarker('extra == "redis"', ['other'])).toBe(false)
   })
 })
 

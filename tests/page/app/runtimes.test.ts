@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { chosenRuntime } from '../../../src/page/app/chosen-runtime.ts'
 import { hostAddress } from '../../../src/page/app/host-address.ts'
 import { RuntimeUnavailable } from '../../../src/contract/runtime-unavailable.ts'
-import type { Fallback, Place } from '../../../src/page/stores/index.ts'
+import type { Fallback, RuntimeChoice } from '../../../src/page/stores/index.ts'
 import { PAIR, runRequest } from '../../runtime/labs.ts'
 import { fakeRuntime } from '../ui/fake-runtime.ts'
 
 const listener = { events: () => {}, clock: () => {}, ended: () => {} }
 
 function chosen(startError?: () => Error | undefined) {
-  const state: { choice: Place; told: Fallback[] } = { choice: 'webcontainer', told: [] }
+  const state: { choice: RuntimeChoice; told: Fallback[] } = { choice: 'webcontainer', told: [] }
   const local = fakeRuntime()
   const container = fakeRuntime({ ...(startError ? { startError } : {}) })
   const runtime = chosenRuntime(

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 import { createDisplayedLog, type Frames } from '../../../src/page/stores/displayed-log.ts'
 import type { LabEvent } from '../../../src/page/stores/contract.ts'
-import type { RunState } from '../../../src/page/stores/run-state.ts'
+import type { RunState } from '../../../src/page/stores/run/state.ts'
 
 /** A page with a frame every 16 ms, which takes `cost` ms to draw. */
 function page(cost: number) {

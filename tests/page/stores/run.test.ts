@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createStores, isStarting } from '../../../src/page/stores/index.ts'
-import { servicesTouchedBy } from '../../../src/page/stores/affected-services.ts'
+import { servicesTouchedBy } from '../../../src/page/stores/run/affected-services.ts'
 import { fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lab, lesson, settle } from './fakes.ts'
 
@@ -191,6 +191,25 @@ describe('an edit while the lab runs', () => {
     timers.pass(RELOAD)
     await settle()
     expect(runtime.last().commands).toHaveLength(1)
+  })
+
+  it('is still pending if it is made while an earlier one is being checked', async () => {
+    const parsed = Promise.withResolvers<void>()
+    const { state, runtime, files, timers } = await open({ exec: () => parsed.promise })
+    await state().start()
+    files.edit('orders/main.py', 'first')
+    timers.pass(RELOAD)
+    await settle()
+    files.edit('orders/main.py', 'second')
+    parsed.resolve()
+    await settle()
+    expect(state().reload).toBe('pending')
+    timers.pass(RELOAD)
+    await settle()
+    expect(state().reload).not.toBe('pending')
+    expect(runtime.last().commands).toEqual([
+      { type: 'restart', process: 'orders', files: { 'orders/main.py': 'second' } },
+    ])
   })
 
   it('tells of deleted and new files', async () => {

@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { chosenRuntime } from '../../../src/page/app/chosen-runtime.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { RuntimeUnavailable } from '../../../src/contract/runtime-unavailable.ts'
-import { createStores, type Place } from '../../../src/page/stores/index.ts'
+import { createStores, type RuntimeChoice } from '../../../src/page/stores/index.ts'
 import { fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson } from './fakes.ts'
 
 /** Opens a lesson in a page with both runtimes. With `missing`, the WebContainer is unavailable. */
 async function open(own: Lesson['runtime'], missing = false) {
   const tab = fakeBrowser().tab(fakeRuntime())
-  const tries: Place[] = []
-  const elsewhere = (place: Place) =>
+  const tries: RuntimeChoice[] = []
+  const elsewhere = (place: RuntimeChoice) =>
     fakeRuntime({
       startError() {
         tries.push(place)
@@ -20,8 +20,8 @@ async function open(own: Lesson['runtime'], missing = false) {
       },
     })
   const container = elsewhere('webcontainer')
-  const hosts = new Map<Place, ReturnType<typeof fakeRuntime>>()
-  const runtimeAt = (place: Place) => {
+  const hosts = new Map<RuntimeChoice, ReturnType<typeof fakeRuntime>>()
+  const runtimeAt = (place: RuntimeChoice) => {
     if (place === 'local') return tab.runtime
     if (place === 'webcontainer') return container
     if (!hosts.has(place)) hosts.set(place, elsewhere(place))

@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
-import { findUnfinished } from '../../../src/page/stores/syntax-errors.ts'
+import { findUnfinished } from '../../../src/page/stores/run/syntax-errors.ts'
 
 const runtime = createNodeRuntime()
 afterAll(() => runtime.dispose())

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { armedIdOf, armedIn } from '../../../src/page/ui/lesson/active-faults.ts'
+import { armedIdOf, armedIn } from '../../../src/page/ui/workbench/active-faults.ts'
 import { lesson } from '../stores/fakes.ts'
 
 const saved = lesson.faults[0]!

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { escapeBidi } from '../../../src/lib/escape-bidi.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
-import { commandsOf, type PageActions } from '../../../src/page/ui/commands/commands.ts'
-import { bindingOf, typesCode } from '../../../src/page/ui/commands/use-key-listener.ts'
+import { commandsOf, type PageActions } from '../../../src/page/ui/lab-page/commands/commands.ts'
+import { bindingOf, typesCode } from '../../../src/page/ui/lab-page/commands/use-key-listener.ts'
 import { checkResult } from './fake-runtime.ts'
 import { fakeBrowser, lesson } from '../stores/fakes.ts'
 

@@ -16,7 +16,7 @@ import { faults } from '../../../src/views/reducers/index.ts'
 import recording from '../../../src/page/ui/course/recorded-run.json'
 import { chapters, end } from '../../../src/page/ui/course/recorded-story.ts'
 import { resultText } from '../../../src/page/ui/course/result-text.ts'
-import { destinations } from '../../../src/page/ui/commands/course-commands.ts'
+import { destinations } from '../../../src/page/ui/course/search/course-commands.ts'
 import { readIncidents, recordIncident } from '../../../src/page/stores/sitting/incident-history.ts'
 import { sampleLesson } from './sample-lesson.ts'
 

@@ -8,7 +8,7 @@ import type {
   BootProgress,
   CheckListener,
   ExecRequest,
-  Place,
+  TravelTarget,
   RunListener,
   RunSummary,
   SandboxRuntime,
@@ -23,7 +23,7 @@ export interface FakeRun {
   paces: Pace[]
   steps: number
   /** The moments to which the run was asked to return. */
-  places: Place[]
+  places: TravelTarget[]
   stopped: boolean
   /** Adds seq and t, and passes the events to the listener. */
   emit(...events: Unnumbered<LabEvent>[]): void
@@ -52,7 +52,7 @@ export interface FakeOptions {
   startError?: () => Error | undefined
   check?(request: CheckRequest, listener: CheckListener): Promise<Verdict>
   bisect?(request: BisectRequest, listener: BisectListener): Promise<PointOfNoReturn | null>
-  exec?(request: ExecRequest, onOutput: (stream: 'stdout' | 'stderr', text: string) => void): void
+  exec?(request: ExecRequest, onOutput: (stream: 'stdout' | 'stderr', text: string) => void): void | Promise<void>
 }
 
 /** A runtime that the test controls, behind the real port. */
@@ -83,7 +83,7 @@ export function fakeRuntime(options: FakeOptions = {}): FakeRuntime {
         step: () => {
           run.steps++
         },
-        ...(options.returns ? { goTo: (place: Place) => void run.places.push(place) } : {}),
+        ...(options.returns ? { goTo: (place: TravelTarget) => void run.places.push(place) } : {}),
         async stop() {
           run.stopped = true
           return summaryOf(request, 'stopped', '')
@@ -96,7 +96,7 @@ export function fakeRuntime(options: FakeOptions = {}): FakeRuntime {
     },
     bisect: async (request, listener) => options.bisect?.(request, listener) ?? null,
     async exec(request, onOutput) {
-      options.exec?.(request, onOutput)
+      await options.exec?.(request, onOutput)
       return { code: 0, detail: '' }
     },
     dispose() {},

@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { deploymentsOf } from '../../../src/page/stores/sitting/deployments.ts'
-import { fileRows } from '../../../src/page/ui/files/file-rows.ts'
-import { findInFiles, MOST_LINES, type Found, type Query } from '../../../src/page/ui/files/find-in-files.ts'
+import { fileRows } from '../../../src/page/ui/workbench/files/file-rows.ts'
+import { findInFiles, MOST_LINES, type Found, type Query } from '../../../src/page/ui/workbench/files/find-in-files.ts'
 
 it('[U38] the tree lists folders first, in natural order, and only what expanded folders contain', () => {
   const paths = ['compose.yaml', 'shop/v10.py', 'shop/v2.py', 'shop/db/a.sql', 'shop-old/main.py', 'Dockerfile']

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { checkNews, LabNews } from '../../../src/page/ui/lesson/lab-news.ts'
+import { checkNews, LabNews } from '../../../src/page/ui/workbench/lab-news.ts'
 
 function listener() {
   const news = new LabNews()

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
 import { createUi } from '../../../src/page/stores/ui.ts'
 import { fixedTabs } from '../../../src/page/ui/design/fitting-tabs.ts'
-import { isIntroduced } from '../../../src/page/ui/lesson/introduced.ts'
-import { chosenShare, textShare } from '../../../src/page/ui/lesson/layout.ts'
+import { isIntroduced } from '../../../src/page/ui/workbench/introduced.ts'
+import { chosenShare, textShare } from '../../../src/page/ui/workbench/layout.ts'
 
 describe('[U9] the text', () => {
   it('is 400 px wide on a laptop, at most 500 px on a monitor, and a rail when folded', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findInTexts, respelt } from '../../../src/page/ui/course/search-lesson-text.ts'
+import { findInTexts, respelt } from '../../../src/page/ui/course/search/search-lesson-text.ts'
 
 const texts = [
   {

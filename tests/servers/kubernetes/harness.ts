@@ -80,7 +80,7 @@ export class TestCluster {
   readonly request: Pick<RunRequest, 'lab' | 'files'>
   #commands = 0
 
-  constructor(objects: object[], seed = 1, more: Record<string, string> = {}) {
+  constructor(objects: object[], seed = 1, more: Record<string, string> = {}, plane = controlPlane) {
     const files = {
       ...more,
       'k8s/app.yaml': manifest(...objects),
@@ -91,7 +91,7 @@ export class TestCluster {
     if (!lab) throw new Error(problems.map(({ file, line, message }) => `${file}:${line}: ${message}`).join('\n'))
     const request = { lab, files, seed, epoch: DEFAULT_EPOCH, limits: DEFAULT_LIMITS, commands: [] }
     this.request = request
-    this.world = new World({ request, factory, controlPlane })
+    this.world = new World({ request, factory, controlPlane: plane })
     void this.world.boot()
   }
 

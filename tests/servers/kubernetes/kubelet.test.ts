@@ -3,6 +3,7 @@ import { LIMITS } from '../../../src/contract/limits.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import { events } from '../../kernel/fake-process.ts'
 import { deployment, service, TestCluster, variables } from './harness.ts'
+import { controlPlane } from '../../../src/servers/kubernetes/control-plane.ts'
 
 /** The expectations come from the kubelet's source, in kubernetes/pkg/kubelet. Each group names its files there. */
 
@@ -46,6 +47,24 @@ describe('probes (prober/worker.go)', () => {
     expect([guarded.times('process.exit'), readyAt(guarded).map(Math.floor)]).toEqual([[], [22]])
     const unguarded = await new TestCluster([deployment({ livenessProbe })]).run(60)
     expect(unguarded.statuses()).toContain('CrashLoopBackOff')
+  })
+
+  it("[KU6] ignores a probe's result that arrives after its container has been restarted", async () => {
+    const pods = [deployment({ readinessProbe: probe('/from/4'), env: variables({ EXIT_AFTER: 9 }) })]
+    let firstSuccess: string | undefined
+    let repeated = 0
+    const late: typeof controlPlane = {
+      ...controlPlane,
+      onOutcome(host, pod, token, error) {
+        controlPlane.onOutcome(host, pod, token, error)
+        if (error === null) firstSuccess ??= token
+        else if (firstSuccess !== undefined && token !== firstSuccess && ++repeated)
+          controlPlane.onOutcome(host, pod, firstSuccess, null)
+      },
+    }
+    const [usual, disturbed] = [await new TestCluster(pods).run(18), await new TestCluster(pods, 1, {}, late).run(18)]
+    expect(repeated).toBeGreaterThan(0)
+    expect(readyAt(disturbed)).toEqual(readyAt(usual))
   })
 
   it('[KU6] runs commands and opens connections, and finds a port by its name', async () => {

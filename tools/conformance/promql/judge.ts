@@ -44,11 +44,13 @@ export function judge(command: EvalCommand, source: Loaded): Verdict {
     if (error instanceof NativeHistograms) return { state: 'skipped', reason: 'native histograms' }
     if (!(error instanceof PromqlError)) throw error
     if (error.message.startsWith('unknown function')) return { state: 'skipped', reason: error.message }
-    return failure && isMeant(failure, [error.message]) ? { state: 'passed', reason: '' } : failed(error.message)
+    return failure && meetsExpectation(failure, [error.message])
+      ? { state: 'passed', reason: '' }
+      : failed(error.message)
   }
 }
 
-const isMeant = ({ text, pattern }: Expectation, said: readonly string[]): boolean =>
+const meetsExpectation = ({ text, pattern }: Expectation, said: readonly string[]): boolean =>
   said.some((one) => (text === undefined || one === text) && (pattern === undefined || new RegExp(pattern).test(one)))
 
 function complaint(expectation: Expectation, said: { warning: string[]; info: string[] }): string | null {
@@ -59,7 +61,7 @@ function complaint(expectation: Expectation, said: { warning: string[]; info: st
   }
   if (what !== 'warn' && what !== 'info') return null
   const all = said[what === 'warn' ? 'warning' : 'info']
-  return isMeant(expectation, all)
+  return meetsExpectation(expectation, all)
     ? null
     : `it should say ${text ?? `something (${what})`}, and says ${all.join(', ') || 'nothing'}`
 }

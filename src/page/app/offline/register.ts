@@ -1,4 +1,4 @@
-import { whenIdle } from '../../ui/idle.ts'
+import { whenIdle } from '../../ui/common/idle.ts'
 
 /**
  * Installs the service worker that keeps the page working offline. Pages that use a host on this machine need that host

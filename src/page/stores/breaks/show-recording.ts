@@ -1,7 +1,7 @@
 import type { Recording } from '../../../contract/swarm.ts'
 import type { LabEvent, PanelId, RunRequest } from '../contract.ts'
-import type { RunState, RunStore } from '../run-state.ts'
-import type { RunControl } from '../run.ts'
+import type { RunState, RunStore } from '../run/state.ts'
+import type { RunControl } from '../run/index.ts'
 import type { UiStore } from '../ui.ts'
 
 /** Replays a recording as the learner's own run, and then shows its moment in the panel that explains it best. */

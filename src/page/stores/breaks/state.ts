@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Finding, SwarmNews, SwarmPlan } from '../../../contract/swarm.ts'
 import { editsOf, type Files, type RunRequest } from '../contract.ts'
-import type { Failure } from '../run-failures.ts'
+import type { Failure } from '../run/failures.ts'
 
 /** One way in which the project has failed. */
 export interface Found {

@@ -7,7 +7,7 @@ import { messageOf } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import { summariseChecks } from '../check-summary.ts'
 import { createChecks, type ChecksPorts } from '../checks.ts'
-import { labOf } from '../run-request.ts'
+import { labOf } from '../run/request.ts'
 import type { Finding } from './claims.ts'
 import type { Exhibit } from './exhibit.ts'
 

@@ -1,6 +1,6 @@
 import { isManifest } from '../../../contract/cluster-files.ts'
 import { manifestArguments, onlyLooks, verbOf } from '../../../contract/kubectl.ts'
-import { contextFolder, editsForCluster } from '../affected-services.ts'
+import { contextFolder, editsForCluster } from '../run/affected-services.ts'
 import { applyEdits, editsOf, servicesIn, type LabEvent, type RunRequest } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import { withPods } from './with-pods.ts'

@@ -1,7 +1,7 @@
 import type { Recording } from '../../../contract/swarm.ts'
 import type { RunRequest } from '../contract.ts'
 import type { LessonStores } from '../lesson-stores.ts'
-import { pastOf } from '../past-run.ts'
+import { pastOf } from '../run/past-run.ts'
 
 interface ForkedRun {
   recording: Recording

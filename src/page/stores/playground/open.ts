@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla'
-import { contextFolder } from '../affected-services.ts'
+import { contextFolder } from '../run/affected-services.ts'
 import { showRecording } from '../breaks/show-recording.ts'
 import { checksIn, labFileIn, servicesIn, textsOf, type Lesson, type RunLink } from '../contract.ts'
 import { applyEdits } from '../files.ts'

@@ -1,6 +1,6 @@
 import { servicesIn, type Files, type RunLink } from '../contract.ts'
 import { applyEdits, editsOf } from '../files.ts'
-import { filesAfter } from '../past-run.ts'
+import { filesAfter } from '../run/past-run.ts'
 import type { RunLinks } from '../ports.ts'
 import { FOLDER_LINK } from '../reserved-lesson-ids.ts'
 import type { UiState } from '../ui.ts'

@@ -4,10 +4,10 @@ import type { Observations } from '../../../course/sitting/observations.ts'
 import type { Plan } from '../../../course/sitting/plan.ts'
 import { isDeployable } from '../../../course/sitting/rules.ts'
 import { applyEdits, editsOf, type Files } from '../contract.ts'
-import { filesAfter } from '../past-run.ts'
-import { isDownIn, prepareReload } from '../hot-reload.ts'
+import { filesAfter } from '../run/past-run.ts'
+import { isDownIn, prepareReload } from '../run/reload-plan.ts'
 import type { StorePorts } from '../ports.ts'
-import type { RunStore } from '../run-state.ts'
+import type { RunStore } from '../run/state.ts'
 
 /** The platform's files as its services have them now. */
 export const deployedFiles = ({ platform }: Plan, { actions, deployments }: Observations): Files =>

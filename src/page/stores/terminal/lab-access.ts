@@ -13,7 +13,7 @@ import { processesOf, type BuiltImage, type LabEvent, type LabService, type Worl
 import { presentServices, withPods } from '../cluster/with-pods.ts'
 import type { ProjectFiles } from '../files.ts'
 import type { StorePorts } from '../ports.ts'
-import type { RunStore } from '../run-state.ts'
+import type { RunStore } from '../run/state.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import { Failure } from '../../../shell/system/errors.ts'
 import type { Ns } from '../../../lib/time.ts'

@@ -1,4 +1,4 @@
-import type { RunStore } from '../run-state.ts'
+import type { RunStore } from '../run/state.ts'
 import type { SettingsStore } from '../settings.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import type { TerminalPorts } from './lab-access.ts'

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { RunStore } from '../run-state.ts'
+import type { RunStore } from '../run/state.ts'
 import type { SettingsStore } from '../settings.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import type { Session } from './commands.ts'

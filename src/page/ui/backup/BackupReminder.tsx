@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { isReminderDue } from '../../stores/backup/reminder.ts'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import { Button } from '../design/Button.tsx'
-import { TopBar } from '../TopBar.tsx'
+import { TopBar } from '../common/TopBar.tsx'
 import { useDownloadBackup, useReminder } from './use-backup.ts'
 
 /** [K17] Offers a backup where the browser is likely to delete the learner's work. */

@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import { finishedWith, isComplete, useAppStores, useProgress } from '../../stores/index.ts'
 import { waysToCertificate } from './next-lesson.ts'
-import { useHasInstructor } from './use-has-instructor.ts'
+import { useHasInstructor } from '../common/use-has-instructor.ts'
 import styles from './CertificateSection.module.css'
 
 /** The progress page's way to the certificate, and [A17] the switch for learners in a class. */

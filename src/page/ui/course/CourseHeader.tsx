@@ -1,9 +1,9 @@
 import { Link, useRoute } from 'wouter'
 import { useAppStores } from '../../stores/index.ts'
 import { Brand } from '../brand/Brand.tsx'
-import { ThemeButton } from '../ThemeButton.tsx'
-import { useFocusOnArrival } from '../use-focus-on-arrival.ts'
-import { CourseSearch } from './CourseSearch.tsx'
+import { ThemeButton } from '../common/ThemeButton.tsx'
+import { useFocusOnArrival } from '../common/use-focus-on-arrival.ts'
+import { CourseSearch } from './search/CourseSearch.tsx'
 import styles from './CourseHeader.module.css'
 
 /** The header of all pages except lessons. */

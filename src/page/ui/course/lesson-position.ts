@@ -23,7 +23,7 @@ export const inOrder = (cards: readonly LessonCard[]): LessonCard[] =>
   [...cards].sort((a, b) => a.part.order - b.part.order || a.order - b.order)
 
 /** A lesson's place in the course. */
-export interface Place {
+export interface LessonPosition {
   part: CoursePart
   /** Counted among the `of` required lessons of its part, from 1. It is 0 for an optional lesson. */
   number: number
@@ -33,12 +33,13 @@ export interface Place {
 }
 
 /** Whether a lesson is the last of its part. The part's review comes next, unless the part has only this lesson. */
-export const isFollowedByReview = ({ number, of }: Place): boolean => number === of && number > 1
+export const isFollowedByReview = ({ number, of }: LessonPosition): boolean => number === of && number > 1
 
-export const placeText = ({ number, of }: Place): string => (number === 0 ? 'Optional' : `Lesson ${number} of ${of}`)
+export const placeText = ({ number, of }: LessonPosition): string =>
+  number === 0 ? 'Optional' : `Lesson ${number} of ${of}`
 
 /** Returns a lesson's place in the course; null if it is not in the course, such as a folder. */
-export function placeOf(cards: readonly LessonCard[], id: string): Place | null {
+export function placeOf(cards: readonly LessonCard[], id: string): LessonPosition | null {
   const ordered = inOrder(cards)
   const at = ordered.findIndex((card) => card.id === id)
   const part = groupByPart(cards).find((one) => one.id === ordered[at]?.part.id)

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import { useAppStores } from '../../stores/index.ts'
-import { placeOf, type Place } from './lesson-position.ts'
+import { placeOf, type LessonPosition } from './lesson-position.ts'
 
-export function usePlace(id: string): Place | null {
+export function usePlace(id: string): LessonPosition | null {
   const { cards } = useAppStores()
   return useMemo(() => placeOf(cards, id), [cards, id])
 }

@@ -68,6 +68,11 @@ export const toast = (...message: Parameters<typeof closableToast>): void => voi
 /** Does the same without an icon, for the result of a command. */
 export const tell = (text: string, action?: ToastMessage['action']): void => toast(text, undefined, action)
 
+/** Closes the messages that offer an action, for when what they would act on has gone. */
+export function closeActionToasts(): void {
+  for (const { key, action } of messages.getState()) if (action) close(key)
+}
+
 /** Shows what the page is waiting for, until the returned function is called. */
 export const toastUntil = (text: string): (() => void) => add({ text }, null)
 

@@ -4,12 +4,13 @@ import type { Settings } from '../../stores/settings.ts'
 import brand from '../brand/Brand.module.css'
 import { MARK } from '../brand/mark.ts'
 import { placeOf, placeText } from '../course/lesson-position.ts'
-import header from '../lesson/LessonHeader.module.css'
-import { isTextFolded, PHONE, textShare } from '../lesson/layout.ts'
-import pane from '../lesson/Pane.module.css'
+import header from '../workbench/Header.module.css'
+import { isTextFolded, textShare } from '../workbench/layout.ts'
+import { PHONE } from '../common/phone.ts'
+import pane from '../workbench/Pane.module.css'
 import prose from '../lesson/Prose.module.css'
 import { textHtml } from '../lesson/text-html.ts'
-import styles from '../pages/LessonPage.module.css'
+import styles from '../workbench/Page.module.css'
 
 /** The reader's settings that affect how a text looks. */
 export type TextSettings = Pick<Settings, 'layout' | 'folded' | 'reading' | 'tabs'>

@@ -1,10 +1,10 @@
 import type { Lesson } from '../../../contract/lesson.ts'
-import type { Place } from '../../stores/settings.ts'
+import type { ReadingPosition } from '../../stores/settings.ts'
 import { goToHeading } from '../course/headings.ts'
 import '../course/terms.css'
 import { goTo, placeIn } from '../lesson/scroll-position.ts'
 import { showTabs } from '../lesson/tabs.ts'
-import { keepClicks } from './early-clicks.ts'
+import { keepClicks } from '../lesson/early-clicks.ts'
 import { pageHtml, type CourseOutline, type TextSettings } from './early-page-html.ts'
 
 interface EarlyText {
@@ -65,7 +65,7 @@ export function hasShown(id: string): boolean {
  * Removes the early text. Returns what the reader has done in it: the tabs that they chose, and their position if they
  * have scrolled.
  */
-export function endEarlyText(): { tabs: readonly string[]; place?: Place | null } {
+export function endEarlyText(): { tabs: readonly string[]; place?: ReadingPosition | null } {
   if (shown === null) return { tabs: [] }
   const { page, scrolls, top, tabs } = shown
   shown = null

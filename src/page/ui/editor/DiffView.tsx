@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { useSettings } from '../../stores/index.ts'
 import { classes } from '../design/index.ts'
-import { useResolvedTheme } from '../theme.ts'
+import { useResolvedTheme } from '../common/theme.ts'
 import { languageOf } from './languages.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from './monaco.ts'
 import { THEME_NAMES } from './themes.ts'

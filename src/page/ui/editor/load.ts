@@ -1,4 +1,4 @@
-import { nextTask } from '../idle.ts'
+import { nextTask } from '../common/idle.ts'
 
 /**
  * Loading the editor's code takes half a second on a slow processor. It runs in pieces, so that the page can react in

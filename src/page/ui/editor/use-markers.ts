@@ -13,6 +13,7 @@ import {
 import { exceptions, fold, type Exception } from '../../../views/reducers/index.ts'
 import { exceptionMarkers } from './exception-markers.ts'
 import { useDiagnosed } from './python/diagnostics-store.ts'
+import { useKeyedMemo } from '../common/use-keyed-memo.ts'
 
 /**
  * Problems in the learner's files: those of compose.yaml, and those that running services have reported. Lines that
@@ -60,7 +61,7 @@ function useFound() {
   const reader = useMemo(createProblemReader, [])
   const events = useDisplayedLog((log) => log.events)
   const version = useDisplayedLog((log) => log.version)
-  return useMemo(() => reader.read(events), [reader, events, version])
+  return useKeyedMemo(() => reader.read(events), [reader, events, version])
 }
 
 /**
@@ -76,5 +77,5 @@ function useRaised(): readonly Marker[] {
   const seen = useMemo(() => new WeakMap<Exception, string>(), [])
   const view = log.at(events.length)
   const { changes } = view
-  return useMemo(() => exceptionMarkers(view, files, lab, seen), [view, changes, files, lab, seen])
+  return useKeyedMemo(() => exceptionMarkers(view, files, lab, seen), [view, changes, files, lab, seen])
 }

@@ -10,7 +10,7 @@ import {
   useRun,
   useWorkspace,
 } from '../../stores/index.ts'
-import { useCommand } from '../commands/LessonCommands.tsx'
+import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd, Mark } from '../design/index.ts'
 import { usePassed } from './use-passed.ts'
 import styles from './CheckBar.module.css'

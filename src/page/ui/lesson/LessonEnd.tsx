@@ -1,7 +1,7 @@
 import { Link } from 'wouter'
 import type { LessonCard } from '../../stores/contract.ts'
 import { useLesson } from '../../stores/index.ts'
-import { isFollowedByReview, type Place } from '../course/lesson-position.ts'
+import { isFollowedByReview, type LessonPosition } from '../course/lesson-position.ts'
 import { usePlace } from '../course/use-lesson-position.ts'
 import styles from './LessonEnd.module.css'
 
@@ -22,7 +22,7 @@ export function LessonEnd() {
   )
 }
 
-function Onward({ place }: { place: Place }) {
+function Onward({ place }: { place: LessonPosition }) {
   if (isFollowedByReview(place))
     return (
       <Link href={`/part/${place.part.id}/review`} className={styles.way}>

@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useLesson } from '../../stores/index.ts'
-import { useCommand } from '../commands/LessonCommands.tsx'
+import { useCommand } from '../workbench/commands/use-command.ts'
 import { usePlace } from '../course/use-lesson-position.ts'
 import { IconButton } from '../design/index.ts'
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { placeText } from '../course/lesson-position.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import { usePlace } from '../course/use-lesson-position.ts'
-import styles from './LessonHeader.module.css'
+import styles from '../workbench/Header.module.css'
 
 export function LessonTitle({
   lesson: { id, part, title },

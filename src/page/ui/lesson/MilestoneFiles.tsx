@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
 import { areSame, beginWith, type Beginning, type Beginnings } from '../../stores/milestones.ts'
-import { offerUndo } from '../commands/undo.ts'
+import { offerUndo } from '../workbench/commands/undo.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, tell } from '../design/index.ts'
 import styles from './MilestoneFiles.module.css'

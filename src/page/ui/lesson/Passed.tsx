@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react'
 import { useState } from 'react'
 import { summariseChecks, useChecks, useLesson, useProgress, useSettings, useAppStores } from '../../stores/index.ts'
-import { useCommand } from '../commands/LessonCommands.tsx'
+import { useCommand } from '../workbench/commands/use-command.ts'
 import { pathThrough, wayOn } from '../course/next-lesson.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
 import { usePlace } from '../course/use-lesson-position.ts'

@@ -1,15 +1,15 @@
 import { lazy, Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
 import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
-import { clickAgain } from '../early/early-clicks.ts'
+import { clickAgain } from './early-clicks.ts'
 import { closableToast } from '../design/Toast.tsx'
-import { armedIdOf, useArmedFaults } from './active-faults.ts'
+import { armedIdOf, useArmedFaults } from '../workbench/active-faults.ts'
 import { rememberAnswers } from './answers.ts'
-import { copyCode } from './copy-code.ts'
+import { copyCode } from '../common/copy-code.ts'
 import { LessonText } from './LessonText.tsx'
-import { PANE } from './panes.ts'
+import { PANE } from '../workbench/panes.ts'
 import type { Guess } from './Predictions.tsx'
 import { followProseLink } from './prose-links.ts'
-import { followStep } from './write-or-watch.ts'
+import { followStep } from '../workbench/write-or-watch.ts'
 
 const StepTicks = lazy(() => import('./StepTicks.tsx'))
 const ShowCodeButtons = lazy(() => import('./ShowCodeButtons.tsx'))

@@ -1,4 +1,4 @@
-import { useCommand } from '../commands/LessonCommands.tsx'
+import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button } from '../design/Button.tsx'
 import styles from './ReportLink.module.css'
 

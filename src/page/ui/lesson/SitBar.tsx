@@ -1,5 +1,5 @@
 import { useLesson, useProgress } from '../../stores/index.ts'
-import { useCommand } from '../commands/LessonCommands.tsx'
+import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd } from '../design/index.ts'
 import styles from './CheckBar.module.css'
 

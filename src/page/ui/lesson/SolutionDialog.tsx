@@ -3,7 +3,7 @@ import { isSame } from '../../../contract/files.ts'
 import { useLesson, useWorkspace } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, Tabs } from '../design/index.ts'
-import { FileComparison } from './FileComparison.tsx'
+import { FileComparison } from '../workbench/FileComparison.tsx'
 
 /** Shows the solution beside the learner's files, after they have confirmed that they want to see it. */
 export default function SolutionDialog({ onClose }: { onClose(): void }) {

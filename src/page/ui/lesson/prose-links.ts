@@ -2,8 +2,8 @@ import { readmeRequest } from '../../../contract/readme-request.ts'
 import { countOf, PANELS, pastMoment, type LessonStores, type PanelId } from '../../stores/index.ts'
 import { goToHeading } from '../course/headings.ts'
 import { tell, toast } from '../design/index.ts'
-import { armedIdOf, armedIn } from './active-faults.ts'
-import { enterInTerminal, sendWhenUp, whenRunning } from './ensure-lab.ts'
+import { armedIdOf, armedIn } from '../workbench/active-faults.ts'
+import { enterInTerminal, sendWhenUp, whenRunning } from '../workbench/ensure-lab.ts'
 
 /**
  * Handles the live links of the text, which src/course/lesson/links.ts creates. `data-panel` shows a panel,

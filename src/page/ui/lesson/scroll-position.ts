@@ -1,4 +1,4 @@
-import type { Place } from '../../stores/settings.ts'
+import type { ReadingPosition } from '../../stores/settings.ts'
 
 /** Matches the blocks of a text, from top to bottom. */
 const BLOCKS = 'header, section > h2, section > div > *, footer'
@@ -7,7 +7,7 @@ const blocksOf = (scrolls: HTMLElement): HTMLElement[] => [...scrolls.querySelec
 const topOf = (element: HTMLElement): number => element.getBoundingClientRect().top
 
 /** Returns the topmost visible block, and how far it is scrolled out; null at the very beginning. */
-export function placeIn(scrolls: HTMLElement): Place | null {
+export function placeIn(scrolls: HTMLElement): ReadingPosition | null {
   if (scrolls.scrollTop === 0) return null
   const top = topOf(scrolls)
   const blocks = blocksOf(scrolls)
@@ -15,7 +15,7 @@ export function placeIn(scrolls: HTMLElement): Place | null {
   return at < 0 ? null : [at, Math.round(top - topOf(blocks[at]!))]
 }
 
-export function goTo(scrolls: HTMLElement, [at, out]: Place): void {
+export function goTo(scrolls: HTMLElement, [at, out]: ReadingPosition): void {
   const block = blocksOf(scrolls)[at]
   if (block !== undefined) scrolls.scrollTop += topOf(block) - topOf(scrolls) + Math.min(out, block.offsetHeight)
 }

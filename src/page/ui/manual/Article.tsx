@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { ManualPage } from '../../../contract/manual.ts'
-import { useTitle } from '../use-title.ts'
+import { useTitle } from '../common/use-title.ts'
 import { atHeading } from '../../../lib/manual.ts'
 import styles from './Manual.module.css'
 

@@ -1,8 +1,8 @@
 import { useDeferredValue, useEffect, useMemo } from 'react'
 import manual from 'virtual:manual'
 import { plural } from '../../../lib/plural.ts'
-import { findInTexts, respelt } from '../course/search-lesson-text.ts'
-import { useTitle } from '../use-title.ts'
+import { findInTexts, respelt } from '../course/search/search-lesson-text.ts'
+import { useTitle } from '../common/use-title.ts'
 import { atHeading } from '../../../lib/manual.ts'
 import styles from './Manual.module.css'
 

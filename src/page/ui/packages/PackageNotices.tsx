@@ -4,8 +4,8 @@ import { NOT_IN_COURSE, type Installation, type PackageProblem } from '../../../
 import { useLessonStores, useRun, useUi } from '../../stores/index.ts'
 import type { PackagePrompt, PackagesStore } from '../../stores/packages.ts'
 import { Button, InlineCode, tell } from '../design/index.ts'
-import { Notice } from '../lesson/Notice.tsx'
-import notices from '../lesson/Notices.module.css'
+import { Notice } from '../workbench/Notice.tsx'
+import notices from '../workbench/Notices.module.css'
 import styles from './Packages.module.css'
 
 const AvailableDialog = lazy(() => import('./AvailableDialog.tsx'))

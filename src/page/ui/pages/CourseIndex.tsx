@@ -20,7 +20,7 @@ import { LessonRow } from '../course/LessonRow.tsx'
 import rows from '../course/LessonRow.module.css'
 import cta from '../course/MainLink.module.css'
 import { RecordedRun } from '../course/RecordedRun.tsx'
-import { useTitle } from '../use-title.ts'
+import { useTitle } from '../common/use-title.ts'
 import { NOTICES_FILE } from '../../../lib/manual.ts'
 import styles from './CourseIndex.module.css'
 

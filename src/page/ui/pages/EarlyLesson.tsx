@@ -2,9 +2,9 @@ import { useLayoutEffect } from 'react'
 import { useLocation } from 'wouter'
 import type { Lesson } from '../../../contract/lesson.ts'
 import { useAppStores } from '../../stores/index.ts'
-import { headingIn } from '../course/use-heading-of-address.ts'
+import { headingIn } from '../early/use-heading-of-address.ts'
 import { endEarlyText, isEarlyTextOf, showEarlyText } from '../early/early-text.ts'
-import { useTitle } from '../use-title.ts'
+import { useTitle } from '../common/use-title.ts'
 import { LessonSkeleton } from './LessonSkeleton.tsx'
 
 /** A lesson's text while its page loads. If the page was opened at the lesson's address, the text is already there. */

@@ -3,8 +3,8 @@ import type { GlossaryTerm } from '../../stores/contract.ts'
 import { useAppStores } from '../../stores/index.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { useGlossary } from '../course/use-glossary.ts'
-import { useHeadingOfAddress } from '../course/use-heading-of-address.ts'
-import { useTitle } from '../use-title.ts'
+import { useHeadingOfAddress } from '../early/use-heading-of-address.ts'
+import { useTitle } from '../common/use-title.ts'
 import styles from './GlossaryPage.module.css'
 
 /** Every term of the course, with the lessons that use it. */

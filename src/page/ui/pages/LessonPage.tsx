@@ -1,25 +1,23 @@
 import { lazy, Suspense, useEffect, type ReactNode } from 'react'
 import { pageTimers, useLesson, useLessonStores } from '../../stores/index.ts'
-import { watchAttention } from '../attention.ts'
+import { watchAttention } from '../common/attention.ts'
 import { useNoteWork } from '../backup/use-note-work.ts'
-import { LessonCommands } from '../commands/LessonCommands.tsx'
-import { useHeadingOfAddress } from '../course/use-heading-of-address.ts'
+import { LessonCommands } from '../lab-page/commands/LessonCommands.tsx'
+import { useHeadingOfAddress } from '../early/use-heading-of-address.ts'
 import { Toasts } from '../design/index.ts'
-import { ServiceFailureToasts } from '../lesson/ServiceFailureToasts.tsx'
-import { LessonHeader } from '../lesson/LessonHeader.tsx'
-import { PhoneLayout } from '../lesson/PhoneLayout.tsx'
-import { WideLayout } from '../lesson/WideLayout.tsx'
-import { whenIdle } from '../idle.ts'
-import { useIsPhone } from '../use-media-query.ts'
-import { useTitle } from '../use-title.ts'
-import styles from './LessonPage.module.css'
+import { ServiceFailureToasts } from '../lab-page/notices/ServiceFailureToasts.tsx'
+import { LessonHeader } from '../lab-page/LessonHeader.tsx'
+import { whenIdle } from '../common/idle.ts'
+import { useTitle } from '../common/use-title.ts'
+import styles from '../workbench/Page.module.css'
+import { PARTS } from '../lab-page/parts.ts'
+import { Workbench } from '../workbench/Workbench.tsx'
 
 const SharedBanner = lazy(() => import('../share/SharedBanner.tsx'))
 
 /** `aboutShared`: says whose run this is, in place of the banner's own words. */
 export default function LessonPage({ aboutShared }: { aboutShared?: ReactNode }) {
   const { shared } = useLessonStores()
-  const isPhone = useIsPhone()
   const { id, title } = useLesson()
   useTitle(title)
   useHeadingOfAddress(`/lesson/${id}`)
@@ -37,7 +35,7 @@ export default function LessonPage({ aboutShared }: { aboutShared?: ReactNode })
             <SharedBanner shared={shared} about={aboutShared} />
           </Suspense>
         )}
-        {isPhone ? <PhoneLayout /> : <WideLayout />}
+        <Workbench parts={PARTS} />
       </div>
       <ServiceFailureToasts />
       <Toasts />
@@ -56,7 +54,7 @@ function useAnnouncements(): void {
   useEffect(() => {
     let started: Promise<() => void> | undefined
     const cancel = whenIdle(() => {
-      started = import('../lesson/announce-lab.ts').then(
+      started = import('../workbench/announce-lab.ts').then(
         ({ announceLab }) => announceLab(stores),
         // If this cannot be loaded, neither can the lab, which reports it.
         () => () => {},

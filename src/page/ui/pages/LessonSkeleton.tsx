@@ -1,7 +1,7 @@
 import { Brand } from '../brand/Brand.tsx'
 import { Skeleton } from '../design/Skeleton.tsx'
-import { useTitle } from '../use-title.ts'
-import styles from './LessonPage.module.css'
+import { useTitle } from '../common/use-title.ts'
+import styles from '../workbench/Page.module.css'
 
 /** The layout of the lesson page while its lesson loads, with bars and panes in their final places. */
 export function LessonSkeleton({ title }: { title: string }) {

@@ -15,7 +15,7 @@ type Reading =
   | { state: 'failed'; reason: string; help: string }
   | { state: 'read'; link: RunLink }
 
-const importEmbedPage = () => import('../share/EmbedPage.tsx')
+const importEmbedPage = () => import('../lab-page/EmbedPage.tsx')
 
 /** Reads a link to a run, and opens its lesson or its project. `isEmbedded`: in a frame of somebody's page. */
 export function LinkLoader({ text, isEmbedded = false }: { text: string; isEmbedded?: boolean }) {

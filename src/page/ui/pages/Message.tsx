@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
 import { Brand } from '../brand/Brand.tsx'
-import { useFocusOnArrival } from '../use-focus-on-arrival.ts'
-import { useTitle } from '../use-title.ts'
+import { useFocusOnArrival } from '../common/use-focus-on-arrival.ts'
+import { useTitle } from '../common/use-title.ts'
 import styles from './Message.module.css'
 
 /** A page with a single message and a link to continue. */

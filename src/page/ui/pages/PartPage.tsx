@@ -10,7 +10,7 @@ import { useGlossary } from '../course/use-glossary.ts'
 import cta from '../course/MainLink.module.css'
 import { Sections } from '../lesson/LessonText.tsx'
 import prose from '../lesson/Prose.module.css'
-import { useTitle } from '../use-title.ts'
+import { useTitle } from '../common/use-title.ts'
 import { NotFound } from './NotFound.tsx'
 import styles from './PartPage.module.css'
 

@@ -11,7 +11,7 @@ import { RecordLink } from '../course/RecordLink.tsx'
 import { questionsOf, termsOfPart, type Question } from '../course/review.ts'
 import { useGlossary } from '../course/use-glossary.ts'
 import { Button } from '../design/Button.tsx'
-import { useTitle } from '../use-title.ts'
+import { useTitle } from '../common/use-title.ts'
 import { NotFound } from './NotFound.tsx'
 import styles from './PartPage.module.css'
 

@@ -11,7 +11,7 @@ import cta from '../course/MainLink.module.css'
 import { finishedText, lengthText, nextLesson, pathThrough, standingIn } from '../course/next-lesson.ts'
 import { Incidents, Results } from '../course/Results.tsx'
 import { hasBegun } from '../course/result-text.ts'
-import { useTitle } from '../use-title.ts'
+import { useTitle } from '../common/use-title.ts'
 import styles from './ProgressPage.module.css'
 
 /** [U42] Shows how far the learner is and what comes next, and lets them back up their work. */

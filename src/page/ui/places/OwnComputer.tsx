@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { useAppStores } from '../../stores/index.ts'
 import { Button } from '../design/index.ts'
-import { copyCode } from '../lesson/copy-code.ts'
+import { copyCode } from '../common/copy-code.ts'
 import { hostCommandFor } from './address.ts'
 import styles from './PlacesDialog.module.css'
 

@@ -1,8 +1,8 @@
 import { Server } from 'lucide-react'
 import { useLessonStores, useRun } from '../../stores/index.ts'
-import { useCommand } from '../commands/LessonCommands.tsx'
+import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Tooltip } from '../design/index.ts'
-import { useIsIntroduced } from '../lesson/introduced.ts'
+import { useIsIntroduced } from '../workbench/introduced.ts'
 import { placeText, usePlace } from './use-place.ts'
 import styles from './PlaceButton.module.css'
 

@@ -1,5 +1,5 @@
 import { useId, useState, type ReactNode } from 'react'
-import { useAppStores, useLessonStores, useRun, type Place } from '../../stores/index.ts'
+import { useAppStores, useLessonStores, useRun, type RuntimeChoice } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, InlineCode, tell } from '../design/index.ts'
 import { SelfTestLink } from '../self-test/SelfTestLink.tsx'
@@ -10,7 +10,7 @@ import styles from './PlacesDialog.module.css'
 import { placeText, usePlace } from './use-place.ts'
 
 type Kind = 'local' | 'webcontainer' | 'host'
-const kindOf = (place: Place): Kind => (place === 'local' || place === 'webcontainer' ? place : 'host')
+const kindOf = (place: RuntimeChoice): Kind => (place === 'local' || place === 'webcontainer' ? place : 'host')
 
 /** Shows where labs run and what each place needs, and lets the learner choose. */
 export default function PlacesDialog({ onClose, onDownload }: { onClose(): void; onDownload(): void }) {

@@ -1,12 +1,12 @@
-import { chosenPlace, useAppStores, useLesson, useSettings, type Place } from '../../stores/index.ts'
+import { chosenPlace, useAppStores, useLesson, useSettings, type RuntimeChoice } from '../../stores/index.ts'
 
 /** Returns where the next lab will run. A page whose address names a host always uses it. */
-export function usePlace(): Place {
+export function usePlace(): RuntimeChoice {
   const { hostAddress } = useAppStores()
   const lesson = useLesson()
   const chosen = useSettings((settings) => chosenPlace(settings, lesson))
-  return hostAddress === null ? chosen : (hostAddress as Place)
+  return hostAddress === null ? chosen : (hostAddress as RuntimeChoice)
 }
 
-export const placeText = (place: Place): string =>
+export const placeText = (place: RuntimeChoice): string =>
   place === 'local' ? 'in this page' : place === 'webcontainer' ? 'in a WebContainer' : `on ${new URL(place).host}`

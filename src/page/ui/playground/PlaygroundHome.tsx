@@ -1,7 +1,7 @@
 import { BackupLine } from '../backup/BackupLine.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Toasts } from '../design/index.ts'
-import { useTitle } from '../use-title.ts'
+import { useTitle } from '../common/use-title.ts'
 import { ImportSection } from './import/ImportSection.tsx'
 import { ProjectList } from './ProjectList.tsx'
 import { Templates } from './Templates.tsx'

@@ -5,7 +5,7 @@ import { messageOf } from '../../../lib/error-message.ts'
 import type { OpenProject } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
-import styles from '../lesson/NameDialog.module.css'
+import styles from '../workbench/NameDialog.module.css'
 
 export default function RenameDialog({ project, onClose }: { project: OpenProject; onClose(): void }) {
   const [name, setName] = useState(project.card.getState().name)

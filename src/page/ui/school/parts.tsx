@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button, classes } from '../design/index.ts'
-import { useTitle } from '../use-title.ts'
+import { useTitle } from '../common/use-title.ts'
 import styles from './parts.module.css'
 import { useAction } from './use-school.ts'
 

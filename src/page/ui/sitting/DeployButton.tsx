@@ -1,5 +1,5 @@
 import { Rocket } from 'lucide-react'
-import { useCommand } from '../commands/LessonCommands.tsx'
+import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Tooltip } from '../design/index.ts'
 import { useSitting } from './use-sitting.ts'
 

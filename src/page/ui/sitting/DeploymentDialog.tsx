@@ -4,7 +4,7 @@ import { useUi, useWorkspace } from '../../stores/index.ts'
 import type { Deployment } from '../../stores/sitting/state.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, EmptyState, Tabs } from '../design/index.ts'
-import { FileComparison } from '../lesson/FileComparison.tsx'
+import { FileComparison } from '../workbench/FileComparison.tsx'
 
 type Change = Deployment['changes'][number]
 

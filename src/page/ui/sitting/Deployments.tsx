@@ -5,7 +5,7 @@ import type { Deployment } from '../../stores/sitting/state.ts'
 import { EmptyState } from '../design/index.ts'
 import { DeploymentDialog } from './DeploymentDialog.tsx'
 import { useSitting } from './use-sitting.ts'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 /** Everything that was deployed during the sitting, by the candidate or by a colleague. */
 export function Deployments() {

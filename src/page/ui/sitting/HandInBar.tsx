@@ -9,7 +9,7 @@ import { Button } from '../design/index.ts'
 import bar from '../lesson/CheckBar.module.css'
 import { SaveButton } from './SaveButton.tsx'
 import { useSitting } from './use-sitting.ts'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 const ToSchool = lazy(() => import('../school/learner/HandIn.tsx'))
 

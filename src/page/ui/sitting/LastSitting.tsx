@@ -2,11 +2,11 @@ import { useEffect, useState, type ReactNode } from 'react'
 import { useAppStores } from '../../stores/index.ts'
 import type { Finished } from '../../stores/sitting/saved-sitting.ts'
 import type { Seat } from '../../stores/sitting/open.ts'
-import { useHasInstructor } from '../course/use-has-instructor.ts'
+import { useHasInstructor } from '../common/use-has-instructor.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
 import { SaveButton } from './SaveButton.tsx'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 interface Props {
   seat: Seat

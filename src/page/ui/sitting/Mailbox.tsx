@@ -6,7 +6,7 @@ import type { Mail } from '../../stores/sitting/state.ts'
 import { classes, EmptyState, InlineCode, toast } from '../design/index.ts'
 import { DiffLink } from './Deployments.tsx'
 import { useSitting } from './use-sitting.ts'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 export function Mailbox() {
   const mails = useSitting((state) => state.mails)

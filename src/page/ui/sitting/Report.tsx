@@ -2,7 +2,7 @@ import { REPORT_LINES, type Report } from '../../../contract/sitting.ts'
 import { InlineCode } from '../design/index.ts'
 import { SelectField, SentenceField } from '../panels/parts/fields.tsx'
 import { useSitting } from './use-sitting.ts'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 const QUESTIONS: Report = {
   service: 'Which service caused it?',

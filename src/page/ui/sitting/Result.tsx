@@ -4,12 +4,12 @@ import { minutesText } from '../../../course/sitting/action-text.ts'
 import { useAppStores, useLessonStores } from '../../stores/index.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
 import { usePlace } from '../course/use-lesson-position.ts'
-import { useHasInstructor } from '../course/use-has-instructor.ts'
-import { Skills, Verdict } from './Marks.tsx'
+import { useHasInstructor } from '../common/use-has-instructor.ts'
+import { Skills, Verdict } from '../scoring/Marks.tsx'
 import { ModelReport } from './Report.tsx'
 import { ShareLine } from './ShareLine.tsx'
 import { useSitting } from './use-sitting.ts'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 /** The result by skill, with the moments that decided it. */
 export function Result({ result }: { result: SittingResult }) {

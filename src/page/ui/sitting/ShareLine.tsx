@@ -4,7 +4,7 @@ import { useLessonStores } from '../../stores/index.ts'
 import { Button, toast } from '../design/index.ts'
 import { addressOf } from '../share/copy-link.ts'
 import { useSitting } from './use-sitting.ts'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 /** The result of the incident of the day, to pass on. */
 export function ShareLine() {

@@ -5,7 +5,7 @@ import type { SittingState } from '../../stores/sitting/state.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
 import { useSitting } from './use-sitting.ts'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 /** The time that is left, and what the rules let a candidate do about it. */
 export function SittingClock() {

@@ -8,7 +8,7 @@ import { Button } from '../design/index.ts'
 import { LessonSkeleton } from '../pages/LessonSkeleton.tsx'
 import { Message } from '../pages/Message.tsx'
 import { Opened } from '../pages/Opened.tsx'
-import { Conditions } from './Conditions.tsx'
+import { Conditions } from '../scoring/Conditions.tsx'
 import { LastSitting, ReplaceDialog, StoredSitting } from './LastSitting.tsx'
 
 const ExamPage = lazy(() => import('../school/exams/ExamPage.tsx'))

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Button, Tabs, type TabItem } from '../design/index.ts'
-import { Notice } from '../lesson/Notice.tsx'
-import { PANE } from '../lesson/panes.ts'
+import { Notice } from '../workbench/Notice.tsx'
+import { PANE } from '../workbench/panes.ts'
 import { Deployments } from './Deployments.tsx'
 import { HandInBar } from './HandInBar.tsx'
 import { Mailbox, MailToasts } from './Mailbox.tsx'
@@ -9,7 +9,7 @@ import { ReportForm } from './Report.tsx'
 import { Result } from './Result.tsx'
 import { SittingClock } from './SittingClock.tsx'
 import { useSitting } from './use-sitting.ts'
-import styles from './sitting.module.css'
+import styles from '../scoring/sitting.module.css'
 
 type Tab = 'result' | 'mails' | 'deployments' | 'report'
 

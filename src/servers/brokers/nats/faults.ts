@@ -33,7 +33,7 @@ export function faultBegins(broker: Broker, id: string, spec: BrokerFault): void
   }
 }
 
-const isMeant = ({ config }: Stream, channel: string | undefined): boolean =>
+const isTargeted = ({ config }: Stream, channel: string | undefined): boolean =>
   channel === undefined || config.name === channel || config.subjects.some((subject) => matches(subject, channel))
 
 /**
@@ -47,7 +47,7 @@ function loseLeaders(
 ): void {
   const { io, state } = broker
   for (const stream of state.streams.values()) {
-    if (stream.leaderless || !isMeant(stream, channel)) continue
+    if (stream.leaderless || !isTargeted(stream, channel)) continue
     stream.leaderless = true
     io.hit(id, `stream ${stream.config.name} has no leader`)
     emitLeader(broker, stream, false, 'the leader is lost')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createUi } from '../../../../src/page/stores/ui.ts'
-import { createTurns } from '../../../../src/page/ui/panels/shared-state/render-turns.ts'
+import { createTurns } from '../../../../src/page/ui/workbench/time/render-turns.ts'
 
 /** Frames under the control of the test, 16 ms apart. */
 function handFrames() {

@@ -1,7 +1,7 @@
 import { isManifestOutdated, tabManifest } from '../../../../lib/site-download.ts'
 import type { EditorManifest } from '../../../../lib/site-file.ts'
 import { reportUpdate } from '../../../../lib/site-update.ts'
-import { isPageOutdated } from '../../page-version.ts'
+import { isPageOutdated } from '../../common/page-version.ts'
 import type { EditorFolder } from './editor-files.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { canEdit, useLessonStores, useWorkspace } from '../../../stores/index.ts'
-import { useIsPhone } from '../../use-media-query.ts'
+import { useIsPhone } from '../../common/use-media-query.ts'
 import type { EditorHandle } from '../editor.ts'
 import { diagnosed } from './diagnostics-store.ts'
 import { whenQuiet } from './when-idle.ts'

@@ -1,5 +1,5 @@
 import type { LessonStores } from '../../../stores/index.ts'
-import { whenIdle } from '../../idle.ts'
+import { whenIdle } from '../../common/idle.ts'
 
 /** The maximum time (ms) to wait while the page is busy. */
 const MAX_BUSY_MS = 5000

@@ -1,7 +1,7 @@
 import { Crown } from 'lucide-react'
 import { countText, lagOf, type BrokerView, type Lane } from '../../../../views/reducers/index.ts'
 import { Button } from '../../design/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import { lanesOf } from './channels.ts'
 import { groupText } from './groups.ts'
 import { Sparkline } from './Sparkline.tsx'

@@ -1,5 +1,5 @@
 import { bus } from '../../../../views/reducers/index.ts'
-import { useMoment, useWholeView } from '../shared-state/moment.ts'
+import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
 import { Count, countUpTo } from '../parts/TabCount.tsx'
 
 export default function MessageCount() {

@@ -1,10 +1,10 @@
-import { useEffect, useLayoutEffect, useRef, type PointerEvent } from 'react'
+import { useEffect, useLayoutEffect, useRef, useEffectEvent, type PointerEvent } from 'react'
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import { SECOND, type Ns } from '../../../../lib/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { faults, type TimeRange } from '../../../../views/reducers/index.ts'
-import { useWholeView, type Moment } from '../shared-state/moment.ts'
+import { useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
 import { goTo, nearestTo, useCrosshair } from './crosshair.tsx'
@@ -63,19 +63,24 @@ export function TimeChart({
   const inks = lines.map(({ ink }, i) => ink ?? i)
   const shape = JSON.stringify([inks, style, height])
 
+  const hasRoom = width > 0
+  const newPlot = useEffectEvent(
+    () =>
+      new uPlot(
+        optionsOf({ width, height, inks, style, format }, scene, colours, uPlot.paths),
+        dataOf(times, lines),
+        frame.current!,
+      ),
+  )
   useLayoutEffect(() => {
-    if (width === 0) return
-    const made = new uPlot(
-      optionsOf({ width, height, inks, style, format }, scene, colours, uPlot.paths),
-      dataOf(times, lines),
-      frame.current!,
-    )
+    if (!hasRoom) return
+    const made = newPlot()
     plot.current = made
     return () => {
       made.destroy()
       plot.current = null
     }
-  }, [shape, colours, width === 0])
+  }, [shape, colours, hasRoom])
 
   useLayoutEffect(() => {
     if (width > 0 && plot.current?.width !== width) plot.current?.setSize({ width, height })

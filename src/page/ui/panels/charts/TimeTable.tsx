@@ -1,7 +1,7 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { clockText, countText } from '../../../../views/reducers/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import styles from './chart.module.css'
 import { goTo, placeAt } from './crosshair.tsx'
 import { valueText } from './Legend.tsx'

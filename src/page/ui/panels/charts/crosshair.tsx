@@ -4,7 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores, type LessonStores } from '../../../stores/index.ts'
 import { clockText, firstAfter } from '../../../../views/reducers/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 
 /** The moment that is pointed at in any of the charts; null for none. All of them show their values there. */
 type Pointed = StoreApi<{ t: Ns | null }>

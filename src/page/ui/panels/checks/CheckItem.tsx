@@ -11,7 +11,7 @@ import {
 import { countText, clockText, exchanges } from '../../../../views/reducers/index.ts'
 import { Button, InlineCode, Mark } from '../../design/index.ts'
 import { ExceptionNote } from '../http/ExceptionNote.tsx'
-import { wholeView } from '../shared-state/moment.ts'
+import { wholeView } from '../../workbench/time/moment.ts'
 import { FailureMessage } from './FailureMessage.tsx'
 import { FindPointOfNoReturn, PointOfNoReturn } from './PointOfNoReturn.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'

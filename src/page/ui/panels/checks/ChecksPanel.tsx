@@ -15,7 +15,7 @@ import {
   useRun,
 } from '../../../stores/index.ts'
 import { countText } from '../../../../views/reducers/index.ts'
-import { useHasInstructor } from '../../course/use-has-instructor.ts'
+import { useHasInstructor } from '../../common/use-has-instructor.ts'
 import { Button, EmptyState, Kbd, Mark, Skeleton, InlineCode } from '../../design/index.ts'
 import { byReason } from './by-reason.ts'
 import { CheckItem, CheckItemUnderWay, SameFailure } from './CheckItem.tsx'

@@ -1,15 +1,15 @@
-import { useMemo } from 'react'
 import { comparison, moneyText, type Bill, type Ledger, type Month } from '../../../../views/cost/index.ts'
 import styles from './cost.module.css'
 import { LoadChart } from './LoadChart.tsx'
 import { adviceOf, containersText } from './cost-text.ts'
+import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 const POINTS = 120
 
 /** The same load on containers that always run, and from which load on they are the cheaper choice. */
 export function Comparison({ bill, ledger, like }: { bill: Bill; ledger: Ledger; like: Month }) {
   const { rate, cheaperFrom, containers, month } = bill
-  const points = useMemo(() => {
+  const points = useKeyedMemo(() => {
     const compare = comparison(ledger, like)
     const most = Math.max(1.25 * rate, 2 * (cheaperFrom ?? rate))
     const loads = Array.from({ length: POINTS + 1 }, (_, i) => (i * most) / POINTS)

@@ -1,9 +1,8 @@
 import { CircleDollarSign } from 'lucide-react'
-import { useMemo } from 'react'
 import { billFor, functionPrices, ledger, monthOfTraffic } from '../../../../views/cost/index.ts'
 import { EmptyState } from '../../design/index.ts'
 import { Crosshairs } from '../charts/crosshair.tsx'
-import { useMoment, useWholeView, type Moment } from '../shared-state/moment.ts'
+import { useMoment, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { useAtPace } from '../parts/use-at-pace.ts'
 import { Causes } from './Causes.tsx'
@@ -14,6 +13,7 @@ import { Owners } from './Owners.tsx'
 import { UnitPrices } from './UnitPrices.tsx'
 import { Prices } from './Prices.tsx'
 import styles from './cost.module.css'
+import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 /** How often the bill changes at most, in ms. Nobody reads numbers that change in every frame. */
 const PACE = 250
@@ -44,7 +44,7 @@ function Bill({ moment }: { moment: Moment }) {
   const whole = useWholeView(ledger, moment)
   const like = monthOfTraffic(whole, moment.now)
   // The month changes only with a call or a new setting, so its chart is not drawn again while the lab is idle.
-  const bill = useMemo(() => billFor(whole, like), [whole, JSON.stringify([like.used, like.standing])])
+  const bill = useKeyedMemo(() => billFor(whole, like), [whole, JSON.stringify([like.used, like.standing])])
   if (bill.owners.length === 0)
     return (
       <EmptyState icon={<CircleDollarSign />} title="Nothing to pay so far">

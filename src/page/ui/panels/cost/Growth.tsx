@@ -3,7 +3,7 @@ import { CAUSE_WORDS, CAUSES, moneyText, spentAt, type Ledger } from '../../../.
 import { RangeChart } from '../charts/RangeChart.tsx'
 import type { Line } from '../charts/TimeChart.tsx'
 import { useShownRange } from '../charts/shown-range.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import { inkOf } from './Causes.tsx'
 import styles from './cost.module.css'
 

@@ -31,7 +31,7 @@ export function LoadChart(points: Points) {
   latest.current = points
   useLayoutEffect(() => {
     if (width === 0) return
-    const { loads, functions, containers } = points
+    const { loads, functions, containers } = latest.current
     const plot = new uPlot(
       optionsOf(width, colours, latest),
       [[...loads], [...functions], [...containers]],

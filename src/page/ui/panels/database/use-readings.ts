@@ -3,7 +3,7 @@ import type { LabEvent } from '../../../../contract/events.ts'
 import type { TableChoice } from '../../../../contract/inspection.ts'
 import { databaseWrites } from '../../../../views/reducers/index.ts'
 import { isSkipping, useLessonStores, useRun } from '../../../stores/index.ts'
-import { useWholeView, type Moment } from '../shared-state/moment.ts'
+import { useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { nextReading, NO_READING, tableKey, type Reading } from './readings.ts'
 
 /** The lab stands still during an inspection. So the next one waits `factor` times as long, within limits (ms). */

@@ -3,7 +3,7 @@ import { useLesson } from '../../../stores/index.ts'
 import { durationText, faults, faultText, remaining, scopeNote, scopeText } from '../../../../views/reducers/index.ts'
 import { Button, Mark } from '../../design/index.ts'
 import { useLabActions } from '../shared-state/commands.ts'
-import { useLabStatus, useMoment, useView } from '../shared-state/moment.ts'
+import { useLabStatus, useMoment, useView } from '../../workbench/time/moment.ts'
 import { FaultForm } from './FaultForm.tsx'
 import styles from './FaultPanel.module.css'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import { exceptionIn, logs, tracebackOf, type Exchange } from '../../../../views/reducers/index.ts'
-import { wholeView } from '../shared-state/moment.ts'
+import { wholeView } from '../../workbench/time/moment.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
 import { usePlaces } from '../parts/code-references.ts'
 import styles from './Responses.module.css'

@@ -10,7 +10,7 @@ import {
   type ExchangeLookup,
 } from '../../../../views/reducers/index.ts'
 import { Badge, Button, classes, IconButton, Mark } from '../../design/index.ts'
-import { useMoment, useView } from '../shared-state/moment.ts'
+import { useMoment, useView } from '../../workbench/time/moment.ts'
 import { LongText } from '../parts/LongText.tsx'
 import { Calls } from './Calls.tsx'
 import { ExceptionNote } from './ExceptionNote.tsx'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { usePlace } from '../shared-state/InTurn.tsx'
-import { useLogName, useWholeView, type Moment } from '../shared-state/moment.ts'
+import { usePlace } from '../../workbench/time/InTurn.tsx'
+import { useLogName, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { sentBefore, sentRequests, type SentRequest } from './history.ts'
 import { burstOf, requestOfEvent } from './shown-request.ts'
 

@@ -1,11 +1,11 @@
 import { ChartNoAxesGantt, Copy, Filter, FilterX, History, X } from 'lucide-react'
-import { useMemo } from 'react'
 import { useLessonStores } from '../../../stores/index.ts'
 import { clockText, fieldsIn, requestOf, traces, type LogEntry } from '../../../../views/reducers/index.ts'
 import { Button, IconButton, tell } from '../../design/index.ts'
-import { useLogName, useWholeView, type Moment } from '../shared-state/moment.ts'
+import { useLogName, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { LongText } from '../parts/LongText.tsx'
 import styles from './LogsPanel.module.css'
+import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 /** The selected entry as the service wrote it, its fields, and the way to its request. */
 export function EntryDetails({
@@ -22,7 +22,7 @@ export function EntryDetails({
   const { ui } = useLessonStores()
   const log = useLogName(moment)
   const view = useWholeView(traces, moment)
-  const request = useMemo(() => requestOf(entry, view, moment.events), [entry, view, view.version, moment.events])
+  const request = useKeyedMemo(() => requestOf(entry, view, moment.events), [entry, view, view.version, moment.events])
   const fields = [...(entry.level === null ? [] : [{ name: 'level', value: entry.level }]), ...fieldsIn(entry)]
   return (
     <section className={styles.details} aria-label="The selected entry">

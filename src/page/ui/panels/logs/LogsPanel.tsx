@@ -16,7 +16,7 @@ import {
   type Span,
 } from '../../../../views/reducers/index.ts'
 import { EmptyState } from '../../design/index.ts'
-import { useLogName, useMoment, useWholeView, wholeView, type Moment } from '../shared-state/moment.ts'
+import { useLogName, useMoment, useWholeView, wholeView, type Moment } from '../../workbench/time/moment.ts'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { usePlaces } from '../parts/code-references.ts'
 import { VirtualList } from '../parts/VirtualList.tsx'

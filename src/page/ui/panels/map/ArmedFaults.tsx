@@ -1,7 +1,7 @@
 import { faultText, scopeNote, type FaultView } from '../../../../views/reducers/index.ts'
 import { Button, Mark } from '../../design/index.ts'
 import { useLabActions } from '../shared-state/commands.ts'
-import type { LabStatus } from '../shared-state/moment.ts'
+import type { LabStatus } from '../../workbench/time/moment.ts'
 import styles from './ServiceMap.module.css'
 
 /** The active faults of a link or a service, each with a button that clears it. */

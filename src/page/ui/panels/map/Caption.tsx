@@ -1,7 +1,7 @@
 import { History } from 'lucide-react'
 import { clockText } from '../../../../views/reducers/index.ts'
 import { useStarting } from '../../../stores/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import styles from './Caption.module.css'
 
 const SOURCES = { run: 'An earlier moment', check: 'A check’s run', left: 'The other run' }

@@ -1,7 +1,7 @@
 import { lazy, memo, Suspense, useCallback, useRef, useState } from 'react'
 import { shareText } from '../../../../views/reducers/index.ts'
 import { classes, Popup } from '../../design/index.ts'
-import type { LabStatus } from '../shared-state/moment.ts'
+import type { LabStatus } from '../../workbench/time/moment.ts'
 import { FaultBadge } from './FaultBadge.tsx'
 import { endsText, linkText, trafficText, type MapLink } from './map-content.ts'
 import type { Route } from './curves.ts'

@@ -2,7 +2,7 @@ import { Boxes, BrainCircuit, Database, Globe, Laptop, Server, SquareFunction } 
 import { lazy, memo, Suspense, useCallback, useRef, useState } from 'react'
 import { useLessonStores } from '../../../stores/index.ts'
 import { classes, Mark, Popup } from '../../design/index.ts'
-import type { LabStatus } from '../shared-state/moment.ts'
+import type { LabStatus } from '../../workbench/time/moment.ts'
 import { crashesOf, wordsOf } from '../shared-state/process-states.ts'
 import type { Box } from './boxes.ts'
 import { FaultBadge } from './FaultBadge.tsx'

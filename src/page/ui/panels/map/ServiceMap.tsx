@@ -2,8 +2,8 @@ import { useMemo, useRef, useState } from 'react'
 import { useLesson, useRun, useStarting } from '../../../stores/index.ts'
 import { exchanges, faults, functions, timeline, topology } from '../../../../views/reducers/index.ts'
 import { Panel } from '../../design/index.ts'
-import { InTurn } from '../shared-state/InTurn.tsx'
-import { useLabStatus, useMoment, useView, useWholeView } from '../shared-state/moment.ts'
+import { InTurn } from '../../workbench/time/InTurn.tsx'
+import { useLabStatus, useMoment, useView, useWholeView } from '../../workbench/time/moment.ts'
 import { useSize } from '../parts/use-size.ts'
 import { Caption } from './Caption.tsx'
 import { Dots, dotsOfThePast } from './Dots.tsx'
@@ -15,6 +15,7 @@ import { picture } from './map-content.ts'
 import { heightOf, steadyPlaces, type Room } from './stable-layout.ts'
 import styles from './ServiceMap.module.css'
 import { Viewport } from './Viewport.tsx'
+import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 /** A map that is only as high as necessary: the height that it aims for in px, and its largest share of the window. */
 const SNUG = { low: 112, share: 0.28 }
@@ -62,7 +63,7 @@ function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
   const most = Math.max(SNUG.low, Math.round(SNUG.share * window.innerHeight))
   const room: Room = snug ? { width: size.width, height: hasCaption ? most : SNUG.low, low: SNUG.low } : size
   const [place] = useState(steadyPlaces)
-  const placement = useMemo(
+  const placement = useKeyedMemo(
     // A map that is out of sight has no size, but keeps its buttons for when it returns.
     () => place({ nodes: shown.nodes, edges: shown.links }, room.width > 0 && room.height > 0 ? room : UNSEEN),
     // The boxes move only when a service is added or removed, or when the panel is resized.

@@ -1,4 +1,4 @@
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 
 /** What each view of the Metrics panel gets. */
 export interface ViewProps {

@@ -11,7 +11,7 @@ import {
 } from '../../../../views/reducers/index.ts'
 import { Badge } from '../../design/index.ts'
 import { RangeChart } from '../charts/RangeChart.tsx'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import { useColours } from '../parts/colours.ts'
 import styles from './models.module.css'
 import { DRIFT_WORDS, isDrawable } from './model-text.ts'

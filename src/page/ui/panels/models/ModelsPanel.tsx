@@ -4,13 +4,14 @@ import type { ModelCard } from '../../../../contract/model-card.ts'
 import { useRun } from '../../../stores/index.ts'
 import { countText, modelRuns, modelsIn, traces, truthOf, type ModelView } from '../../../../views/reducers/index.ts'
 import { Crosshairs } from '../charts/crosshair.tsx'
-import { useMoment, useWholeView, wholeView, type Moment } from '../shared-state/moment.ts'
+import { useMoment, useWholeView, wholeView, type Moment } from '../../workbench/time/moment.ts'
 import { Chips, SelectField } from '../parts/fields.tsx'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { useAtPace } from '../parts/use-at-pace.ts'
 import { ModelSection } from './ModelSection.tsx'
 import { Predictions, runsUpTo } from './Predictions.tsx'
 import styles from './models.module.css'
+import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 /** How often the numbers change at most, in ms. */
 const PACE = 500
@@ -32,7 +33,7 @@ export function ModelsPanel() {
     models.find(({ name }) => name === chosen) ??
     models.find(({ versions }) => versions.some(({ runs }) => runs.length > 0)) ??
     models[0]
-  const runs = useMemo(() => (model ? runsUpTo(model, moment) : []), [model, moment.count])
+  const runs = useKeyedMemo(() => (model ? runsUpTo(model, moment) : []), [model, moment.count])
   const predictions = useMemo(
     () => model && runs.length > 0 && <Predictions model={model} runs={runs} moment={moment} />,
     [model, runs, moment],
@@ -94,7 +95,7 @@ const NoPredictions = () => (
 function useModels(moment: Moment): ModelView[] {
   const cards = useRun((run) => run.lab?.models) ?? NO_CARDS
   const [runs, calls] = [useWholeView(modelRuns, moment), useWholeView(traces, moment)]
-  return useMemo(
+  return useKeyedMemo(
     () =>
       modelsIn({
         runs,

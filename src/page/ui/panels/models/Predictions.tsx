@@ -15,7 +15,7 @@ import {
   type VersionView,
 } from '../../../../views/reducers/index.ts'
 import { classes, Mark } from '../../design/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import { cellText, DRIFT_WORDS } from './model-text.ts'
 import styles from './Predictions.module.css'
 

@@ -10,7 +10,7 @@ import {
   type VersionView,
 } from '../../../../views/reducers/index.ts'
 import { Swatch } from '../charts/Legend.tsx'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import styles from './models.module.css'
 import { numberIn, unitOf } from './model-text.ts'
 

@@ -1,5 +1,5 @@
 import { firstFrom } from '../../../../views/reducers/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 
 /** 1,234 is read aloud as 1.2k. */
 const short = (n: number) =>

@@ -5,6 +5,7 @@ import {
   useReducer,
   useRef,
   useState,
+  useEffectEvent,
   type KeyboardEvent,
   type MouseEvent,
   type ReactNode,
@@ -120,7 +121,7 @@ export function VirtualList<T>({
     scroller.current!.scrollTop = y
     top.current = Math.max(0, Math.min(y, size - view))
   }
-  useLayoutEffect(() => {
+  const correctGuesses = useEffectEvent(() => {
     let wrong = 0
     let above = 0
     for (const element of drawn.current?.querySelectorAll<HTMLElement>(':scope > [data-guess]') ?? []) {
@@ -133,10 +134,12 @@ export function VirtualList<T>({
     if (above !== 0 && !stays) scrollTo(top.current + above)
     drawAgain()
   })
+  useLayoutEffect(() => correctGuesses())
+  const scrollToLatest = useEffectEvent(() => scrollTo(isAnchored ? latest : size))
   useLayoutEffect(() => {
-    if (stays) scrollTo(isAnchored ? latest : size)
+    if (stays) scrollToLatest()
   }, [stays, size, view, latest])
-  useLayoutEffect(() => {
+  const revealRow = useEffectEvent(() => {
     const room = scroller.current!.clientHeight
     if (reveal < 0 || reveal >= count || room === 0) return
     if (revealFrom >= 0) scrollTo(Math.max(offsets.of(revealFrom), offsets.of(reveal + 1) - room))
@@ -145,11 +148,14 @@ export function VirtualList<T>({
     else return
     setPinned(!isAnchored && size - room - top.current < NEAR_PX)
     drawAgain()
-  }, [reveal, view])
+  })
+  useLayoutEffect(() => revealRow(), [reveal, view])
 
+  const [firstShown, isVisible] = [firstInView.current, view > 0]
+  const reportView = useEffectEvent(() => onView?.(firstShown, lastInView))
   useLayoutEffect(() => {
-    if (view > 0) onView?.(firstInView.current, lastInView)
-  }, [firstInView.current, lastInView, view > 0])
+    if (isVisible) reportView()
+  }, [firstShown, lastInView, isVisible])
 
   const onScroll = () => {
     // A list that has just been hidden has no element, but may still get the event.

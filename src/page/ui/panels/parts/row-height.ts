@@ -1,4 +1,4 @@
-import { useIsTouch } from '../../use-media-query.ts'
+import { useIsTouch } from '../../common/use-media-query.ts'
 
 /** The height of a selectable row in px: large enough for a finger on touch devices. It must match the style sheets. */
 export const useRowHeight = (): number => (useIsTouch() ? 44 : 26)

@@ -1,4 +1,4 @@
-import { use, useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { use, useEffect, useRef, useState, useEffectEvent, type KeyboardEvent } from 'react'
 import { useStore } from 'zustand/react'
 import {
   useLessonStores,
@@ -8,8 +8,8 @@ import {
   type TerminalStore,
 } from '../../../stores/index.ts'
 import { Button, classes, Kbd, passesByTabs } from '../../design/index.ts'
-import { useIsTouch } from '../../use-media-query.ts'
-import { takeTyping } from '../../commands/early-input.ts'
+import { useIsTouch } from '../../common/use-media-query.ts'
+import { takeTyping } from '../../common/early-input.ts'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './TerminalPanel.module.css'
 
@@ -38,11 +38,12 @@ export function TerminalPanel() {
   }, [lines, choices, busy])
   // Learners who open the terminal want to type, and may have started before it loaded. On a touch screen, the keyboard
   // would cover the terminal.
-  useEffect(() => {
+  const onOpen = useEffectEvent(() => {
     if (!isTouch && !passesByTabs()) input.current?.focus()
     const typed = takeTyping('terminal')
     if (typed !== null) void enterAll(terminal.getState().enter, typed).then(onChange)
-  }, [])
+  })
+  useEffect(() => onOpen(), [])
 
   return (
     // A click beside the text is meant for the prompt; one that selects text is not.

@@ -3,7 +3,7 @@ import { memo, useEffect, useState } from 'react'
 import { useLessonStores, useRun, type LogSource } from '../../../stores/index.ts'
 import { clockText, describe, whoText } from '../../../../views/reducers/index.ts'
 import { Button, classes } from '../../design/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import { speedText, withSample, type Sample } from './measured-speed.ts'
 import styles from './TimeBar.module.css'
 

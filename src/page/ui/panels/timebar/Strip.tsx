@@ -11,8 +11,8 @@ import {
   timeline,
   whoText,
 } from '../../../../views/reducers/index.ts'
-import { useLeftRun } from '../shared-state/run-difference.ts'
-import { useMoment, useWholeView } from '../shared-state/moment.ts'
+import { useLeftRun } from '../../workbench/time/run-difference.ts'
+import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
 import { cleared } from '../parts/canvas.ts'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'

@@ -3,7 +3,7 @@ import type { Pace } from '../../../../contract/commands.ts'
 import { memo } from 'react'
 import { useLessonStores, useRun, useStarting, type Speed } from '../../../stores/index.ts'
 import { IconButton } from '../../design/index.ts'
-import { toEvent } from '../shared-state/next-event.ts'
+import { toEvent } from '../../workbench/time/next-event.ts'
 import styles from './TimeBar.module.css'
 
 const SPEEDS: readonly { title: string; name: string; speed: Speed }[] = [

@@ -2,7 +2,7 @@ import type { KeyboardEvent } from 'react'
 import { SECOND, type Ns } from '../../../../lib/time.ts'
 import type { UiState } from '../../../stores/index.ts'
 import type { TimelineView, TimeRange } from '../../../../views/reducers/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import { nextMark } from './nearby-events.ts'
 import { reveal, wholeRun, zoom } from './scale.ts'
 

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react'
 import { useViewedLog } from '../../../stores/index.ts'
 import { traces } from '../../../../views/reducers/index.ts'
-import { whenIdle } from '../../idle.ts'
-import { foldAhead } from '../shared-state/moment.ts'
+import { whenIdle } from '../../common/idle.ts'
+import { foldAhead } from '../../workbench/time/moment.ts'
 
 /** The number of events that can be read in a few ms. */
 const PIECE = 1000

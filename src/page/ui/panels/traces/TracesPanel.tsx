@@ -3,7 +3,7 @@ import { useMemo, useState, type KeyboardEvent } from 'react'
 import { useLessonStores, useUi } from '../../../stores/index.ts'
 import { criticalPath, faults, timeline, traces, type Span, type TracesView } from '../../../../views/reducers/index.ts'
 import { EmptyState } from '../../design/index.ts'
-import { useLogName, useMoment, useWholeView, type Moment } from '../shared-state/moment.ts'
+import { useLogName, useMoment, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { useRowHeight } from '../parts/row-height.ts'
 import { VirtualList } from '../parts/VirtualList.tsx'
@@ -18,6 +18,7 @@ import { rowId, TraceRow } from './TraceRow.tsx'
 import styles from './TracesPanel.module.css'
 import { useShown } from './use-shown.ts'
 import { meaningAt, resultWord, tookText, whatText } from './span-text.ts'
+import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 /** Every request of the run as a bar, with all the requests that it caused below it. */
 export function TracesPanel() {
@@ -68,7 +69,7 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
   const at = selected === null ? -1 : places.findIndex((place) => lines.spans[place]!.id === selected)
   const span = at < 0 ? null : lines.spans[places[at]!]!
   const root = span === null ? null : (ancestorsOf(view, span)[0] ?? span)
-  const path = useMemo(() => (root === null ? [] : criticalPath(root, now)), [root, view.version, now])
+  const path = useKeyedMemo(() => (root === null ? [] : criticalPath(root, now)), [root, view.version, now])
   const rowsBetween = (begin: number, end: number) => places.slice(begin, end).map((place) => rowAt(lines, place, look))
   const { times, onView } = useTimes(root, now, (first, last) => rowsBetween(first, last + 1))
 

@@ -1,8 +1,9 @@
 import { useMemo } from 'react'
 import type { Ns } from '../../../../lib/time.ts'
 import { isOver, readFilter, type Span, type TracesView } from '../../../../views/reducers/index.ts'
-import type { Moment } from '../shared-state/moment.ts'
+import type { Moment } from '../../workbench/time/moment.ts'
 import { LATEST, linesOf, shownOf, type Lines, type Look, type Shown } from './lines.ts'
+import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 interface Wanted {
   text: string
@@ -21,10 +22,10 @@ export function useShown(
 ): { lines: Lines; look: Look; shown: Shown; error: string } {
   const filter = useMemo(() => readFilter(text), [text])
   const test = 'error' in filter ? null : filter.test
-  const lines = useMemo(() => linesOf(view.roots), [view, view.version])
+  const lines = useKeyedMemo(() => linesOf(view.roots), [view, view.version])
   // Without a filter, the lines change only with the log, not with each tick of the clock.
   const tick = past || test !== null ? now : 0
-  return useMemo(() => {
+  return useKeyedMemo(() => {
     const wants =
       test === null && zoomed === null
         ? null

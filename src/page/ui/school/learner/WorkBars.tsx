@@ -2,7 +2,7 @@ import { Link, useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
 import type { SchoolWork } from '../../../stores/school/work.ts'
 import { Button } from '../../design/index.ts'
-import { TopBar } from '../../TopBar.tsx'
+import { TopBar } from '../../common/TopBar.tsx'
 import { useAction, useSchool } from '../use-school.ts'
 
 /** Says on every page what the school lacks of the learner's work, and what to do about that. Usually it is empty. */

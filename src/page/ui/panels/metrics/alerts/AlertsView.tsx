@@ -11,7 +11,7 @@ import {
   type TimeRange,
 } from '../../../../../views/reducers/index.ts'
 import { Mark, type Meaning } from '../../../design/index.ts'
-import { useWholeView, type Moment } from '../../shared-state/moment.ts'
+import { useWholeView, type Moment } from '../../../workbench/time/moment.ts'
 import { tickText } from '../../timebar/draw.ts'
 import { ticks } from '../../timebar/scale.ts'
 import { NoData } from '../../charts/NoData.tsx'

@@ -1,7 +1,7 @@
 import { createContext, useContext, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import type { Answer, Question, Questions } from '../../../../../views/metrics/questions.ts'
 import { traces } from '../../../../../views/reducers/index.ts'
-import { useWholeView, type Moment } from '../../shared-state/moment.ts'
+import { useWholeView, type Moment } from '../../../workbench/time/moment.ts'
 import { MetricsClient, type Log } from './client.ts'
 
 const ClientContext = createContext<MetricsClient | null>(null)

@@ -6,7 +6,7 @@ import type { Chosen } from '../../../../../views/metrics/grafana/interpolate.ts
 import type { Panel } from '../../../../../views/metrics/grafana/panel.ts'
 import { useRun } from '../../../../stores/index.ts'
 import { Button, EmptyState } from '../../../design/index.ts'
-import type { Moment } from '../../shared-state/moment.ts'
+import type { Moment } from '../../../workbench/time/moment.ts'
 import { SelectField } from '../../parts/fields.tsx'
 import { useMemory } from '../memory.ts'
 import { useShownRange } from '../../charts/shown-range.ts'

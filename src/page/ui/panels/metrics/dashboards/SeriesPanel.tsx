@@ -2,12 +2,13 @@ import { useMemo } from 'react'
 import { mapAt, textOf } from '../../../../../views/metrics/grafana/json.ts'
 import type { Panel } from '../../../../../views/metrics/grafana/panel.ts'
 import type { TimeRange } from '../../../../../views/reducers/index.ts'
-import type { Moment } from '../../shared-state/moment.ts'
+import type { Moment } from '../../../workbench/time/moment.ts'
 import { useColours } from '../../parts/colours.ts'
 import { RangeChart } from '../../charts/RangeChart.tsx'
 import type { Line } from '../../charts/TimeChart.tsx'
 import { meaningOf } from './colours.ts'
 import type { PanelSeries } from './use-panel-data.ts'
+import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
 
 const MEANING_COLOURS = {
   healthy: '--healthy',
@@ -32,7 +33,7 @@ export function SeriesPanel({ panel, series, range, moment, height, isTable }: S
   const { times, lines } = useMemo(() => joined(series, panel.isStacked), [series, panel.isStacked])
   const { format, steps, min, max } = series[0]!.field
   const drawn = textOf(mapAt(panel.defaults, 'custom', 'thresholdsStyle')['mode'], 'off') !== 'off'
-  const limits = useMemo(
+  const limits = useKeyedMemo(
     () =>
       drawn
         ? steps

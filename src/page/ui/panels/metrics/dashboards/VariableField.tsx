@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react'
+import { useEffect } from 'react'
 import { hasFailed } from '../../../../../views/metrics/questions.ts'
 import { sourceOf } from '../../../../../views/metrics/grafana/dashboard.ts'
 import { interpolate, type Chosen } from '../../../../../views/metrics/grafana/interpolate.ts'
@@ -14,6 +14,7 @@ import {
 import { SelectField, TextField } from '../../parts/fields.tsx'
 import { useAnswer } from '../ask/use-answer.tsx'
 import { prometheusOf, type Shown } from './context.ts'
+import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
 
 /** The options of a variable: from its own list, or from the labels of a Prometheus, which come later (null). */
 function useOptions(variable: Variable, shown: Shown): Option[] | null {
@@ -29,7 +30,7 @@ function useOptions(variable: Variable, shown: Shown): Option[] | null {
       : null,
     moment,
   )
-  return useMemo(() => {
+  return useKeyedMemo(() => {
     if (variable.kind !== 'query') return fixedOptions(variable, sources)
     if (server && answer === null) return null
     const values = answer && !hasFailed(answer) ? filtered(filtered(answer, query?.pattern ?? ''), variable.regex) : []
@@ -63,9 +64,10 @@ export function VariableField({ variable, shown, own, onResolved, onChange }: En
   const options = found ?? []
   const values = choose(variable, options, own)
   const chosen = JSON.stringify(chosenOf(variable, values, options))
+  const isResolved = found !== null
   useEffect(() => {
-    if (found !== null) onResolved(variable.name, JSON.parse(chosen) as Chosen)
-  }, [variable.name, chosen, found === null, onResolved])
+    if (isResolved) onResolved(variable.name, JSON.parse(chosen) as Chosen)
+  }, [variable.name, chosen, isResolved, onResolved])
   if (variable.isHidden) return null
   if (variable.kind === 'textbox')
     return <TextField label={variable.label} value={values[0] ?? ''} onChange={(text) => onChange([text])} />

@@ -3,7 +3,7 @@ import { processesOf, serverOf, type Lab } from '../../../../../contract/lab.ts'
 import { MS, SECOND, type Ns } from '../../../../../lib/time.ts'
 import type { Chosen } from '../../../../../views/metrics/grafana/interpolate.ts'
 import type { TimeRange } from '../../../../../views/reducers/index.ts'
-import type { Moment } from '../../shared-state/moment.ts'
+import type { Moment } from '../../../workbench/time/moment.ts'
 
 /** What all panels of a dashboard share. */
 export interface Shown {

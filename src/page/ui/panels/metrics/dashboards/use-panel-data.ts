@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import type { Ns } from '../../../../../lib/time.ts'
 import { hasFailed, type Failure, type LabelSet, type Question } from '../../../../../views/metrics/questions.ts'
 import { legendText, sourceOf } from '../../../../../views/metrics/grafana/dashboard.ts'
@@ -9,6 +8,7 @@ import { tellingNames } from '../../../../../views/metrics/series-names.ts'
 import { ticks } from '../../timebar/scale.ts'
 import { useAnswer } from '../ask/use-answer.tsx'
 import { prometheusOf, type Shown } from './context.ts'
+import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
 
 /** One series of a panel. `times`: the same for all series of a query. */
 export interface PanelSeries {
@@ -44,7 +44,7 @@ export function usePanelData(panel: Panel, shown: Shown, isVisible: boolean): Pa
   const questions = asked.flatMap(({ question }) => (question ? [question] : []))
   const { answer } = useAnswer(isVisible && questions.length > 0 ? { kind: 'all', questions } : null, moment)
 
-  const answered = useMemo(() => {
+  const answered = useKeyedMemo(() => {
     const answers = [...(answer ?? NO_DATA)] as NonNullable<typeof answer>
     const [series, failures]: [PanelSeries[], PanelData['failures']] = [[], []]
     let hint = ''

@@ -4,7 +4,7 @@ import { hasFailed, type Question, type RangeAnswer } from '../../../../../views
 import { tellingNames } from '../../../../../views/metrics/series-names.ts'
 import { plainText } from '../../../../../views/metrics/units.ts'
 import { clockText, countText, type TimeRange } from '../../../../../views/reducers/index.ts'
-import type { Moment } from '../../shared-state/moment.ts'
+import type { Moment } from '../../../workbench/time/moment.ts'
 import { Chips, SelectField } from '../../parts/fields.tsx'
 import { ticks } from '../../timebar/scale.ts'
 import { useAnswer } from '../ask/use-answer.tsx'

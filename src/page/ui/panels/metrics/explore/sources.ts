@@ -1,7 +1,7 @@
-import { useMemo } from 'react'
 import { processesOf, serverOf } from '../../../../../contract/lab.ts'
 import { useRun, presentServices, withPods } from '../../../../stores/index.ts'
-import type { Moment } from '../../shared-state/moment.ts'
+import type { Moment } from '../../../workbench/time/moment.ts'
+import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
 
 /** `id`: the process of a Prometheus, or '' for the network's view. */
 export interface Source {
@@ -15,7 +15,7 @@ const NETWORK: Source = { id: '', title: 'Requests on the network', experimental
 /** Where metrics can come from: each Prometheus of the lab, and the network. */
 export function useSources({ source }: Moment): readonly Source[] {
   const lab = useRun((run) => withPods(run.lab, run.events))
-  return useMemo(() => {
+  return useKeyedMemo(() => {
     const servers = presentServices(lab).filter((service) => serverOf(service) === 'prometheus')
     return [
       ...servers.flatMap((service) =>

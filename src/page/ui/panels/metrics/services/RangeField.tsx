@@ -1,5 +1,5 @@
 import { SelectField } from '../../parts/fields.tsx'
-import type { Moment } from '../../shared-state/moment.ts'
+import type { Moment } from '../../../workbench/time/moment.ts'
 import type { RangeName } from '../memory.ts'
 import { rangeText, useChosenRange } from './range.ts'
 import styles from './services.module.css'

@@ -1,5 +1,5 @@
 import { Table2 } from 'lucide-react'
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import { useStore } from 'zustand/react'
 import { MS, type Ns } from '../../../../../lib/time.ts'
 import type { ServiceCalls } from '../../../../../views/metrics/service-calls.ts'
@@ -11,9 +11,10 @@ import { Swatch, valueText } from '../../charts/Legend.tsx'
 import { windowOf } from '../../charts/shown-range.ts'
 import { TimeChart, type ChartProps, type Line } from '../../charts/TimeChart.tsx'
 import { TimeTable } from '../../charts/TimeTable.tsx'
-import type { Moment } from '../../shared-state/moment.ts'
+import type { Moment } from '../../../workbench/time/moment.ts'
 import { errorsText, rateText } from './formats.ts'
 import styles from './services.module.css'
+import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
 
 interface Chart {
   title: string
@@ -33,7 +34,7 @@ interface ServiceChartsProps {
 export function ServiceCharts({ calls, range, moment, height }: ServiceChartsProps) {
   const [isTable, setTable] = useState(false)
   const window = windowOf(range)
-  const { times, charts, hasErrors } = useMemo(() => {
+  const { times, charts, hasErrors } = useKeyedMemo(() => {
     const { times, rate, errors, took } = ratesOf(calls, range, window)
     const durations = PERCENTILES.map((percent, i) => ({ name: `p${percent}`, values: took[i]! }))
     const charts: Chart[] = [

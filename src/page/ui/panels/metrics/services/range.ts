@@ -4,7 +4,7 @@ import { latestTraffic } from '../../../../../views/metrics/latest-traffic.ts'
 import { callsOf } from '../../../../../views/metrics/service-calls.ts'
 import { clockText, traces, type TimeRange } from '../../../../../views/reducers/index.ts'
 import { useUi } from '../../../../stores/index.ts'
-import { useWholeView, type Moment } from '../../shared-state/moment.ts'
+import { useWholeView, type Moment } from '../../../workbench/time/moment.ts'
 import { useMemory, type RangeName } from '../memory.ts'
 
 interface ChosenRange {

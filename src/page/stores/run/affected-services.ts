@@ -1,0 +1,61 @@
+import { isManifest } from '../../../contract/cluster-files.ts'
+import {
+  containerPath,
+  copiesOf,
+  editsOf,
+  definesLab,
+  processesOf,
+  serverOf,
+  type FileEdits,
+  type Files,
+  type Lab,
+  type LabService,
+} from '../contract.ts'
+
+/** Files that a lab writes itself, or that are meant for people. No process reads them while it runs. */
+const NOT_CODE = /(^|\/)(README\.md|[^/]*\.log)$/
+/** Files that define a Compose lab once, but that a cluster reads whenever it starts a container. */
+const IN_IMAGE = /(Dockerfile[^/]*|\.dockerignore|\.sh)$/
+
+/**
+ * Returns the processes that read one of these files: those whose working directory contains it, and simulated servers
+ * into which it is mounted. `versions`: the project's files, before and after a change.
+ */
+export function servicesTouchedBy(
+  paths: readonly string[],
+  lab: Lab,
+  ...versions: readonly Readonly<Files>[]
+): string[] {
+  const code = paths.filter((path) => !NOT_CODE.test(path) && !definesLab(path, ...versions))
+  return lab.services
+    .filter((service) => !service.workload && code.some((path) => holds(service, path)))
+    .flatMap(processesOf)
+}
+
+/** Returns the edits that concern a cluster. Those of a Compose service beside it arrive with that service's restart. */
+export function editsForCluster(lab: Lab, known: Readonly<Files>, files: Readonly<Files>): FileEdits {
+  const isWanted = (path: string): boolean =>
+    !NOT_CODE.test(path) &&
+    (isManifest(path, files[path] ?? known[path]) ||
+      ((!definesLab(path, known, files) || IN_IMAGE.test(path)) &&
+        !lab.services.some((service) => !service.workload && holds(service, path))))
+  return Object.fromEntries(Object.entries(editsOf(known, files)).filter(([path]) => isWanted(path)))
+}
+
+function holds(service: LabService, path: string): boolean {
+  const isInVolume = (service.volumes ?? []).some((volume) => isMounted(volume, path))
+  if (service.function) return isInVolume || copiesOf(service).some((copied) => containerPath(copied, path) !== null)
+  if (serverOf(service) !== undefined) return isInVolume
+  const context = contextFolder(service)
+  return context === '' || path.startsWith(`${context}/`)
+}
+
+function isMounted({ name, file }: NonNullable<LabService['volumes']>[number], path: string): boolean {
+  const source = name.slice('./'.length)
+  return name.startsWith('./') && (file ? path === source : source === '' || path.startsWith(`${source}/`))
+}
+
+/** Returns the service's folder in the workspace, without leading dots or slashes at either end; '' for the root. */
+export function contextFolder({ context }: LabService): string {
+  return context.replace(/^\.\/?/, '').replace(/\/+$/, '')
+}

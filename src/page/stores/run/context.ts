@@ -1,0 +1,48 @@
+import type { openSockets } from '../browse/sockets.ts'
+import type { Pace, Run } from '../contract.ts'
+import type { ProjectFiles } from '../files.ts'
+import type { JoinRun, StorePorts } from '../ports.ts'
+import { Lifecycle } from './lifecycle.ts'
+import type { Replay } from './request.ts'
+import type { RunState } from './state.ts'
+import type { PastMoment } from './time-travel.ts'
+
+export interface RunInputs {
+  lessonId: string
+  seed: number
+  pace: Pace
+  files(): ProjectFiles
+  /** A recorded run to replay. The learner may continue from its end. */
+  replay?: Replay
+  /** Finds a run elsewhere. If given, Run joins that one instead of starting a lab in this page. */
+  join?: JoinRun
+  /**
+   * Returns the earlier moment that the learner is looking at; null for the present. Without this function, the run
+   * never goes back.
+   */
+  past?(): PastMoment | null
+}
+
+export type RunPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'timers' | 'newId'>
+
+/** What the parts of a run's store share. */
+export interface RunContext {
+  readonly inputs: RunInputs
+  readonly ports: RunPorts
+  readonly sockets: ReturnType<typeof openSockets>
+  /** The run that the store shows. */
+  current: Lifecycle
+  get(): RunState
+  set(change: Partial<RunState>): void
+}
+
+/** Makes a new run the current one. `previous` is the engine's run that this leaves behind. */
+export function beginRun(
+  context: RunContext,
+  runId: string,
+  pausesAtEnd = false,
+): { next: Lifecycle; previous: Run | null } {
+  const previous = context.current.replace()
+  context.current = new Lifecycle(runId, pausesAtEnd)
+  return { next: context.current, previous }
+}

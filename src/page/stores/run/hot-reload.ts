@@ -1,0 +1,110 @@
+import type { KubectlCommand } from '../../../contract/cluster.ts'
+import { definesLab, isSame } from '../contract.ts'
+import { applyEdits, editsOf, type ProjectFiles } from '../files.ts'
+import { editsForCluster, servicesTouchedBy } from './affected-services.ts'
+import type { RunContext } from './context.ts'
+import { goBack, momentInView } from './go-back.ts'
+import { filesAfter } from './past-run.ts'
+import { isDownIn, prepareReload, reloadOf } from './reload-plan.ts'
+import { labOf } from './request.ts'
+import { countOf, travelTargetOf } from './time-travel.ts'
+
+/** How long (ms) after the last edit the affected services restart. */
+const RELOAD_AFTER_MS = 400
+
+/** An edit leads to `debouncing` from any phase. A plan is carried out only if its own phase has lasted until then. */
+type Phase = { name: 'idle' } | { name: 'debouncing'; cancel(): void } | { name: 'planning' }
+
+/** Brings the learner's edits into a running lab, as `uvicorn --reload` would, but not code that does not parse. */
+export class HotReload {
+  readonly #context: RunContext
+  #phase: Phase = { name: 'idle' }
+
+  constructor(context: RunContext) {
+    this.#context = context
+  }
+
+  filesChanged(): void {
+    const { current, inputs, ports, get, set } = this.#context
+    // If the code that reads compose.yaml cannot be loaded, Run reports it.
+    void this.readLab().catch(() => {})
+    if (current.run === null) return
+    const [{ lab }, { deployed }, files] = [get(), current, inputs.files()]
+    // A cluster can take its manifests and Dockerfiles without a new run.
+    const reachable = lab?.cluster ? applyEdits(deployed, editsForCluster(lab, deployed, files)) : deployed
+    this.cancel()
+    this.#phase = { name: 'debouncing', cancel: ports.timers.after(RELOAD_AFTER_MS, () => void this.applyEdits()) }
+    set({ stale: !defineSameLab(reachable, files), reload: 'pending' })
+  }
+
+  /** Drops a reload that is still waiting for the learner to stop typing. */
+  cancel(): void {
+    if (this.#phase.name !== 'debouncing') return
+    this.#phase.cancel()
+    this.#phase = { name: 'idle' }
+  }
+
+  /** Reads compose.yaml again. While a lab runs, only its problems are updated. */
+  async readLab(): Promise<void> {
+    const { inputs, ports, set } = this.#context
+    const files = inputs.files()
+    const { lab, problems } = await labOf(files, ports)
+    if (defineSameLab(files, inputs.files())) set(this.#context.current.run === null ? { lab, problems } : { problems })
+  }
+
+  /** Restarts the services that contain an edited file now, and resolves to their names. */
+  async applyEdits(): Promise<readonly string[]> {
+    const { get, set } = this.#context
+    this.cancel()
+    const planning: Phase = (this.#phase = { name: 'planning' })
+    let restarted: readonly string[] = []
+    try {
+      return (restarted = await this.#restart(() => this.#phase === planning))
+    } finally {
+      if (this.#phase === planning) {
+        this.#phase = { name: 'idle' }
+        const { reload, events, clock } = get()
+        if (reload === 'pending') set({ reload: reloadOf(restarted, events, clock.now) })
+      }
+    }
+  }
+
+  async #restart(isWanted: () => boolean): Promise<readonly string[]> {
+    const { current, inputs, ports, get, set } = this.#context
+    const { lab, pace, held, began } = get()
+    // A replay contains the edits that were made then.
+    if (current.run === null || lab === null || pace.mode === 'until') return []
+    const files = inputs.files()
+    const edited = Object.keys(editsOf(current.deployed, files))
+    if (held.length === 0 && edited.length === 0) return []
+    // If a service uses the edited file and the learner is looking at the past, the edit applies at that moment.
+    const isUsed = current.phase === 'live' && servicesTouchedBy(edited, lab, current.deployed, files).length > 0
+    const past = isUsed ? momentInView(this.#context) : null
+    const running = past && began ? filesAfter(began.files, travelTargetOf(past).commands) : current.deployed
+    const then = past ?? current.goal
+    const events = then === null ? get().events : then.log.slice(0, countOf(then))
+    const plan = await prepareReload({ lab, running, files, isDown: (name) => isDownIn(events, name) }, ports.runtime)
+    if (!isWanted() || current.run === null) return []
+    if (past !== null && plan.restart.length === 0) {
+      set({ held: plan.held })
+      return []
+    }
+    if (past !== null) goBack(this.#context, past)
+    current.deployed = plan.running
+    set({ held: plan.held, earlier: [] })
+    for (const process of plan.restart) get().send({ type: 'restart', process, files: plan.files })
+    return plan.restart
+  }
+
+  /** kubectl reads the editor's manifests, and each container that starts after it has the editor's code. */
+  withEdits(command: KubectlCommand): KubectlCommand {
+    const { current, inputs, get } = this.#context
+    if (command.files !== undefined || inputs.join || inputs.replay?.forwardOnly) return command
+    const files = editsForCluster(get().lab!, current.deployed, inputs.files())
+    current.deployed = applyEdits(current.deployed, files)
+    return Object.keys(files).length === 0 ? command : { ...command, files }
+  }
+}
+
+const defineSameLab = (one: ProjectFiles, other: ProjectFiles): boolean =>
+  Object.keys({ ...one, ...other }).every((path) => !definesLab(path, one, other) || isSame(one[path], other[path]))

@@ -1,0 +1,103 @@
+import { SECOND, type Ns } from '../../../lib/time.ts'
+import { servicesTouchedBy } from './affected-services.ts'
+import { definesLab, type FileEdits, type Lab, type LabEvent, type SandboxRuntime } from '../contract.ts'
+import { applyEdits, editsOf, type ProjectFiles } from '../files.ts'
+import { findUnfinished, type Unfinished } from './syntax-errors.ts'
+
+/** A process that keeps running its last working version, because this file does not parse yet. */
+export interface HeldBack extends Unfinished {
+  process: string
+}
+
+/** An edit that has not been applied yet, or the servers that it restarts, from this event and moment on. */
+export type Reload = 'pending' | { servers: readonly string[]; seq: number; t: Ns }
+
+/** A server whose new code never listens must not hold up requests for ever. */
+const LONGEST_RESTART: Ns = 20 * SECOND
+
+/** Describes a restart of these processes that begins now. Only those that have been ready will say so again. */
+export const reloadOf = (processes: readonly string[], events: readonly LabEvent[], t: Ns): Reload => ({
+  servers: processes.filter((name) => events.some(({ kind, process }) => kind === 'process.ready' && process === name)),
+  seq: events.length,
+  t,
+})
+
+/** Whether a request would now reach old code, or a server that is restarting with the new code. */
+export function isReloading(reload: Reload | null, events: readonly LabEvent[], now: Ns): boolean {
+  if (reload === null || reload === 'pending') return reload === 'pending'
+  if (now > reload.t + LONGEST_RESTART) return false
+  const since = events.slice(reload.seq)
+  return reload.servers.some((name) => {
+    const own = since.filter(({ process }) => process === name).map(({ kind }) => kind)
+    const start = own.indexOf('process.start')
+    return start < 0 || !(own.includes('process.ready', start) || own.includes('process.exit', start))
+  })
+}
+
+interface ReloadPlan {
+  /** The edits to apply to the lab now. */
+  files: FileEdits
+  restart: string[]
+  held: HeldBack[]
+}
+
+/**
+ * Plans how edits reach a running lab. A process whose code does not parse keeps running without any of its edits. If
+ * it is already down, it starts with them.
+ */
+function planReload(
+  edits: FileEdits,
+  { lab, running, files: now, isDown }: Reloading,
+  unfinished: readonly Unfinished[],
+): ReloadPlan {
+  const touchedBy = (paths: readonly string[]): string[] => servicesTouchedBy(paths, lab, running, now)
+  const held = unfinished.flatMap((one) =>
+    touchedBy([one.path])
+      .filter((process) => !isDown(process))
+      .map((process) => ({ ...one, process })),
+  )
+  const keep = new Set(held.map(({ process }) => process))
+  const restart = touchedBy(Object.keys(edits)).filter((process) => !keep.has(process))
+  const isWanted = (path: string): boolean => {
+    const readers = touchedBy([path])
+    return readers.length === 0 || readers.some((process) => restart.includes(process))
+  }
+  const files = Object.fromEntries(
+    Object.entries(edits).filter(([path]) => isWanted(path) && !held.some((one) => one.path === path)),
+  )
+  return { files: restart.length === 0 ? {} : files, restart, held }
+}
+
+/** Whether a process has ended and has not started again. */
+export function isDownIn(events: readonly LabEvent[], process: string): boolean {
+  for (let i = events.length - 1; i >= 0; i--) {
+    const event = events[i]!
+    if (event.process === process && (event.kind === 'process.exit' || event.kind === 'process.start'))
+      return event.kind === 'process.exit'
+  }
+  return false
+}
+
+interface Reloading {
+  lab: Lab
+  /** The workspace as the running services know it, and as it is now. */
+  running: ProjectFiles
+  files: ProjectFiles
+  isDown(process: string): boolean
+}
+
+/**
+ * Asks Python whether the edited files parse, and plans accordingly. The `running` that it returns is the files as the
+ * services know them after the edits.
+ */
+export async function prepareReload(
+  reloading: Reloading,
+  runtime: Pick<SandboxRuntime, 'exec'>,
+): Promise<ReloadPlan & { running: ProjectFiles }> {
+  const { running, files } = reloading
+  const edits = editsOf(running, files)
+  const plan = planReload(edits, reloading, await findUnfinished(runtime, running, edits))
+  // Files that define the lab take effect only with the next run.
+  const taken = Object.fromEntries(Object.entries(plan.files).filter(([path]) => !definesLab(path, running, files)))
+  return { ...plan, running: applyEdits(running, taken) }
+}

@@ -1,0 +1,35 @@
+import { DEFAULT_EPOCH, DEFAULT_LIMITS, type Lab, type Ns, type RunRequest, type TimedCommand } from '../contract.ts'
+import type { ProjectFiles } from '../files.ts'
+import type { RunState } from './state.ts'
+import type { StorePorts } from '../ports.ts'
+
+export interface Replay {
+  files: ProjectFiles
+  epoch: number
+  commands: TimedCommand[]
+  until: Ns
+  forwardOnly?: boolean
+}
+
+export function requestOf(runId: string, files: ProjectFiles, lab: Lab, seed: number, replay?: Replay): RunRequest {
+  const { epoch, commands } = replay ?? { epoch: DEFAULT_EPOCH, commands: [] }
+  return {
+    runId,
+    files: { ...files },
+    lab,
+    seed,
+    epoch,
+    commands,
+    limits: DEFAULT_LIMITS,
+    ...(replay?.forwardOnly ? { forwardOnly: true } : {}),
+  }
+}
+
+/** Returns no lab if there is any problem: the errors of half a lab would explain less than the problem does. */
+export async function labOf(
+  files: ProjectFiles,
+  ports: Pick<StorePorts, 'readLab'>,
+): Promise<Pick<RunState, 'lab' | 'problems'>> {
+  const { lab, problems } = await ports.readLab({ ...files })
+  return { lab: problems.length === 0 ? lab : null, problems }
+}

@@ -1,8 +1,0 @@
-/** The dialogs of a lesson in one chunk: reading needs none of them. */
-export { NameDialog } from '../lesson/NameDialog.tsx'
-export { LinkDialog } from '../share/LinkDialog.tsx'
-export { ResetDialog } from '../lesson/ResetDialog.tsx'
-export { CommandPalette } from './CommandPalette.tsx'
-export { KeyHelp } from './KeyHelp.tsx'
-/** Other controls that open on a click are in the same chunk, because they use the same library. */
-export * from '../design/opened.ts'

@@ -1,0 +1,18 @@
+import { useSyncExternalStore } from 'react'
+import { PHONE } from './phone.ts'
+
+export function useMediaQuery(query: string): boolean {
+  return useSyncExternalStore(
+    (changed) => {
+      const list = window.matchMedia(query)
+      list.addEventListener('change', changed)
+      return () => list.removeEventListener('change', changed)
+    },
+    () => window.matchMedia(query).matches,
+  )
+}
+
+/** Whether the main pointer is a finger instead of a mouse. */
+export const useIsTouch = (): boolean => useMediaQuery('(pointer: coarse)')
+
+export const useIsPhone = (): boolean => useMediaQuery(PHONE)

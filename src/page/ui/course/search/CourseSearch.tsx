@@ -1,0 +1,48 @@
+import { Search } from 'lucide-react'
+import { lazy, Suspense, useCallback, useEffect, useState } from 'react'
+import { useLocation } from 'wouter'
+import { useAppStores } from '../../../stores/index.ts'
+import { destinations } from './course-commands.ts'
+import { forgetTyping, keepTyping } from '../../common/early-input.ts'
+import styles from '../CourseHeader.module.css'
+
+const CommandPalette = lazy(async () => ({ default: (await import('./CommandPalette.tsx')).CommandPalette }))
+
+/** The palette of all pages except lessons. It loads when first used. */
+export function CourseSearch() {
+  const app = useAppStores()
+  const [, navigate] = useLocation()
+  const [state, setState] = useState<'unused' | 'open' | 'closed'>('unused')
+  const open = useCallback(() => {
+    // Text typed while the palette loads belongs to it.
+    keepTyping('palette')
+    setState('open')
+  }, [])
+  const close = () => {
+    forgetTyping()
+    setState('closed')
+  }
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent) => {
+      if (event.code !== 'KeyK' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey) return
+      event.preventDefault()
+      open()
+    }
+    window.addEventListener('keydown', onKey)
+    return () => window.removeEventListener('keydown', onKey)
+  }, [open])
+  return (
+    <>
+      <button type="button" className={styles.search} onClick={open}>
+        <Search aria-hidden="true" />
+        <span>Search</span>
+        <kbd>{/Mac|iPhone|iPad/.test(navigator.platform) ? '⌘' : 'Ctrl'} K</kbd>
+      </button>
+      {state !== 'unused' && (
+        <Suspense>
+          <CommandPalette isOpen={state === 'open'} onClose={close} commands={() => destinations(app, navigate)} />
+        </Suspense>
+      )}
+    </>
+  )
+}

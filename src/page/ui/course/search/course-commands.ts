@@ -1,0 +1,52 @@
+import type { AppStores, LessonStores } from '../../../stores/index.ts'
+import { groupByPart, placeOf } from '../lesson-position.ts'
+import type { Command, PageActions } from '../../workbench/commands/command.ts'
+
+/** Commands that open the lessons before and after this one. */
+export function courseCommands(app: AppStores, { lesson }: LessonStores, page: PageActions): Command[] {
+  const place = placeOf(app.cards, lesson.id)
+  if (place === null) return []
+  return [
+    {
+      id: 'next-lesson',
+      title: 'Next lesson',
+      group: 'Go to',
+      keys: 'Alt+Shift+]',
+      enabled: place.next !== undefined,
+      run: () => page.goTo(`/lesson/${place.next!.id}`),
+    },
+    {
+      id: 'previous-lesson',
+      title: 'Previous lesson',
+      group: 'Go to',
+      keys: 'Alt+Shift+[',
+      enabled: place.previous !== undefined,
+      run: () => page.goTo(`/lesson/${place.previous!.id}`),
+    },
+  ]
+}
+
+/** Commands that open the other pages, and every lesson except `current`. */
+export function destinations({ cards }: Pick<AppStores, 'cards'>, goTo: PageActions['goTo'], current = ''): Command[] {
+  const to = (id: string, title: string, path: string): Command => ({
+    id,
+    title,
+    group: 'Go to',
+    paletteOnly: true,
+    run: () => goTo(path),
+  })
+  return [
+    ...(cards.some(({ daily }) => daily) ? [to('today', 'Incident of the day', '/today')] : []),
+    to('playground', 'Playground', '/playground'),
+    to('progress', 'Your progress', '/progress'),
+    to('certificate', 'Your certificate', '/certificate'),
+    to('verify', 'Verify a certificate', '/verify'),
+    to('self-test', 'Test this browser', '/self-test'),
+    to('glossary', 'Glossary', '/glossary'),
+    to('manual', 'Manual', '/manual'),
+    ...groupByPart(cards).map(({ id, order, title }) => to(`part:${id}`, `Part ${order}: ${title}`, `/part/${id}`)),
+    ...cards
+      .filter(({ id }) => id !== current)
+      .map(({ id, part, title }) => to(`lesson:${id}`, `${part.order} ${part.title} / ${title}`, `/lesson/${id}`)),
+  ]
+}

@@ -1,0 +1,126 @@
+import { Command as CommandIcon, FlaskConical, Keyboard } from 'lucide-react'
+import { lazy, Suspense } from 'react'
+import {
+  checksUnderWay,
+  summariseChecks,
+  useAppStores,
+  useCheckCount,
+  useChecks,
+  useLesson,
+  useLessonStores,
+  useProgress,
+} from '../../stores/index.ts'
+import { Brand } from '../brand/Brand.tsx'
+import { useCommand } from '../workbench/commands/use-command.ts'
+import { IconButton } from '../design/index.ts'
+import { PlaceButton } from '../places/PlaceButton.tsx'
+import { DeployButton } from '../sitting/lazy-sitting.ts'
+import { ThemeButton } from '../common/ThemeButton.tsx'
+import { useIsPhone } from '../common/use-media-query.ts'
+import { LayoutSwitch } from '../workbench/LayoutSwitch.tsx'
+import { LessonSteps } from '../lesson/LessonSteps.tsx'
+import { LessonTitle } from '../lesson/LessonTitle.tsx'
+import { Outline } from '../lesson/Outline.tsx'
+import { RunControls } from '../workbench/RunControls.tsx'
+import styles from '../workbench/Header.module.css'
+
+const HandIn = lazy(() => import('../school/learner/HandIn.tsx'))
+const ProjectHeader = lazy(() => import('../playground/ProjectHeader.tsx'))
+
+export function LessonHeader() {
+  const lesson = useLesson()
+  const { sitting, playground, shared } = useLessonStores()
+  const { school } = useAppStores()
+  const day = sitting?.getState().record.day
+  const isPhone = useIsPhone()
+  const command = useCommand()
+  return (
+    <header className={styles.header} data-crowded={school ? '' : undefined}>
+      <Brand compact={isPhone} />
+      {playground !== undefined ? (
+        <Suspense fallback={<div className={styles.crumbs} />}>
+          <ProjectHeader project={playground} />
+        </Suspense>
+      ) : (
+        <LessonTitle
+          lesson={
+            day === undefined
+              ? lesson
+              : { id: '', title: day, part: { id: '', title: 'The incident of the day', order: 0 } }
+          }
+        >
+          {sitting === undefined && <Outline />}
+        </LessonTitle>
+      )}
+      {playground === undefined && <ChecksPassed />}
+      {!isPhone && (
+        <>
+          <LayoutSwitch />
+          <div className={styles.run}>
+            {sitting === undefined ? (
+              <>
+                <RunControls />
+                <PlaceButton />
+              </>
+            ) : (
+              <Suspense>
+                <DeployButton />
+              </Suspense>
+            )}
+          </div>
+        </>
+      )}
+      {school && (
+        <Suspense>
+          <HandIn />
+        </Suspense>
+      )}
+      <div className={styles.tools}>
+        {!isPhone && sitting === undefined && <LessonSteps />}
+        {!isPhone && sitting === undefined && playground === undefined && shared === null && (
+          <IconButton label="Open a copy in the playground" onPress={() => command('copy-to-playground')}>
+            <FlaskConical />
+          </IconButton>
+        )}
+        <ThemeButton keys="Alt+T" />
+        {!isPhone && (
+          <IconButton label="Keyboard shortcuts" keys="?" onPress={() => command('keys')}>
+            <Keyboard />
+          </IconButton>
+        )}
+        <IconButton label="Command palette" keys="Ctrl+K" onPress={() => command('palette')}>
+          <CommandIcon />
+        </IconButton>
+      </div>
+    </header>
+  )
+}
+
+/** The result of the latest check run, or else the best so far. */
+function ChecksPassed() {
+  const lesson = useLesson()
+  const results = useChecks((checks) => checks.results)
+  const best = useProgress((progress) => progress.byLesson[lesson.id])
+  const planned = useChecks((checks) => (checks.status === 'running' ? checks.planned : null))
+  const latest = summariseChecks(results)
+  const total = Math.max(useCheckCount(), latest.length, best?.total ?? 0)
+  // A check has not passed until it has run on all its seeds.
+  const unfinished = checksUnderWay(planned ?? [], results).flatMap(({ id, isDone }) => (isDone ? [] : id))
+  const passed =
+    latest.length > 0
+      ? latest.filter(({ id, outcome }) => outcome === 'passed' && !unfinished.includes(id)).length
+      : (best?.passed.length ?? 0)
+  if (total === 0 || lesson.sitting) return null
+  return (
+    <p className={styles.passed}>
+      <span className={styles.dots} aria-hidden="true">
+        {total <= 12 &&
+          Array.from({ length: total }, (_, i) => <i key={i} className={i < passed ? styles.on : styles.off} />)}
+      </span>
+      <span>
+        {passed} of {total}
+        <span className={styles.word}> checks</span>
+      </span>
+    </p>
+  )
+}

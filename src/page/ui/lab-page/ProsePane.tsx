@@ -1,0 +1,62 @@
+import { lazy, Suspense } from 'react'
+import { FOLDER_LINK, useLessonStores } from '../../stores/index.ts'
+import { LazyPackageNotices } from '../packages/LazyPackageNotices.tsx'
+import { SittingPane } from '../sitting/lazy-sitting.ts'
+import { useIsPhone } from '../common/use-media-query.ts'
+import { CheckBar } from '../lesson/CheckBar.tsx'
+import { LessonEnd } from '../lesson/LessonEnd.tsx'
+import { Prose } from '../lesson/Prose.tsx'
+import { useReadingPlace } from '../lesson/reading-place.ts'
+import { ReportLink } from '../lesson/ReportLink.tsx'
+import { SitBar } from '../lesson/SitBar.tsx'
+import styles from '../workbench/Pane.module.css'
+
+/** Most learners never open a folder of their own. */
+const FolderProse = lazy(async () => ({ default: (await import('./FolderProse.tsx')).FolderProse }))
+const MilestoneFiles = lazy(() => import('../lesson/MilestoneFiles.tsx'))
+const ProjectPane = lazy(() => import('../playground/ProjectPane.tsx'))
+
+export function ProsePane() {
+  return useLessonStores().sitting === undefined ? (
+    <TextPane />
+  ) : (
+    <Suspense>
+      <SittingPane />
+    </Suspense>
+  )
+}
+
+function TextPane() {
+  const { folder, playground, lesson, beginnings } = useLessonStores()
+  const place = useReadingPlace(lesson.id)
+  // A phone shows the other notices with the code, but the lab may be waiting for an answer to this one.
+  const isPhone = useIsPhone()
+  return (
+    <div className={styles.pane}>
+      {isPhone && <LazyPackageNotices />}
+      <div className={styles.scroll} tabIndex={-1} {...place}>
+        {playground !== undefined ? (
+          <Suspense>
+            <ProjectPane project={playground} />
+          </Suspense>
+        ) : folder === null ? (
+          <>
+            {beginnings && (
+              <Suspense>
+                <MilestoneFiles beginnings={beginnings} />
+              </Suspense>
+            )}
+            <Prose />
+            {lesson.id !== FOLDER_LINK && <ReportLink />}
+            <LessonEnd />
+          </>
+        ) : (
+          <Suspense>
+            <FolderProse folder={folder} />
+          </Suspense>
+        )}
+      </div>
+      {lesson.sitting === undefined ? <CheckBar /> : <SitBar />}
+    </div>
+  )
+}

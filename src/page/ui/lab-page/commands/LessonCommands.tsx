@@ -1,0 +1,146 @@
+import { lazy, Suspense, useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
+import { useLocation } from 'wouter'
+import { useAppStores, useLessonStores } from '../../../stores/index.ts'
+import { NOT_LOADED, tell, closeActionToasts } from '../../design/index.ts'
+import { whenIdle } from '../../common/idle.ts'
+import { focusNextPane } from '../../workbench/panes.ts'
+import { sayUnderCode } from '../../workbench/status-line.ts'
+import { commandsOf, type Command, type PageActions } from './commands.ts'
+import { forgetTyping, keepTyping } from '../../common/early-input.ts'
+import { offerUndo } from '../../workbench/commands/undo.ts'
+import { useKeyListener } from './use-key-listener.ts'
+import { CommandContext } from '../../workbench/commands/use-command.ts'
+
+const SolutionDialog = lazy(() => import('../../lesson/SolutionDialog.tsx'))
+const ReportDialog = lazy(() => import('../../help/ReportDialog.tsx'))
+const PlacesDialog = lazy(() => import('../../places/PlacesDialog.tsx'))
+
+/** The open dialog, if any. */
+type Overlay =
+  | 'palette'
+  | 'keys'
+  | 'solution'
+  | 'report'
+  | 'places'
+  | 'reset-file'
+  | 'reset-all'
+  | 'name-new'
+  | 'name-rename'
+  | null
+
+/** The lesson's commands, their keys, and the dialogs that some of them open. */
+export function LessonCommands({ children }: { children: ReactNode }) {
+  const app = useAppStores()
+  const stores = useLessonStores()
+  const [, navigate] = useLocation()
+  const [overlay, setOverlay] = useState<Overlay>(null)
+  /** A link that could not be copied to the clipboard. */
+  const [link, setLink] = useState('')
+  const close = useCallback(() => {
+    forgetTyping()
+    setOverlay(null)
+  }, [])
+  const there = useOverlays(overlay !== null || link !== '', close)
+
+  const actions = useMemo(
+    (): PageActions => ({
+      openPalette: () => {
+        // If the palette has not loaded yet, keep what is typed meanwhile for it, not for the code.
+        keepTyping('palette')
+        setOverlay('palette')
+      },
+      openKeys: () => setOverlay('keys'),
+      openSolution: () => setOverlay('solution'),
+      openReport: () => setOverlay('report'),
+      openPlaces: () => setOverlay('places'),
+      confirmReset: (what) => setOverlay(`reset-${what}`),
+      nameFile: (how) => setOverlay(`name-${how}`),
+      download: () => void import('../../workbench/download.ts').then(({ downloadProject }) => downloadProject(stores)),
+      openCopy: () =>
+        void import('../../playground/open-copy.ts').then(
+          ({ openCopy }) => openCopy(app, stores, navigate),
+          () => tell(NOT_LOADED),
+        ),
+      share: () => void import('../../share/copy-link.ts').then(({ copyLink }) => copyLink(stores, setLink)),
+      goTo: navigate,
+      nextPane: focusNextPane,
+      tell,
+      saved: (words) => {
+        if (!sayUnderCode(words, stores.workspace.getState().files)) tell(words)
+      },
+    }),
+    [app, navigate, stores],
+  )
+
+  const commands = useCallback((): Command[] => commandsOf(app, stores, actions), [app, stores, actions])
+  const runCommand = useCallback(
+    (id: string) => {
+      const command = commands().find((command) => command.id === id)
+      if (command !== undefined && command.enabled !== false) command.run()
+    },
+    [commands],
+  )
+  useKeyListener(commands, app.settings)
+  useEffect(() => {
+    if (stores.workspace.getState().lost.length > 0)
+      offerUndo(stores.workspace, 'The shared files have replaced your own.', tell)
+    // The next lesson must not offer to undo something in this one.
+    return closeActionToasts
+  }, [stores])
+
+  return (
+    <CommandContext value={runCommand}>
+      {children}
+      {there !== null && (
+        <>
+          <there.CommandPalette isOpen={overlay === 'palette'} onClose={close} commands={commands} />
+          <there.KeyHelp isOpen={overlay === 'keys'} onClose={close} commands={commands} />
+          <there.ResetDialog
+            what={overlay === 'reset-file' ? 'file' : overlay === 'reset-all' ? 'all' : null}
+            onClose={close}
+          />
+          <there.NameDialog
+            how={overlay === 'name-new' ? 'new' : overlay === 'name-rename' ? 'rename' : null}
+            onClose={close}
+          />
+          <there.LinkDialog link={link} onClose={() => setLink('')} />
+        </>
+      )}
+      {overlay === 'solution' && (
+        <Suspense>
+          <SolutionDialog onClose={close} />
+        </Suspense>
+      )}
+      {overlay === 'report' && (
+        <Suspense>
+          <ReportDialog onClose={close} />
+        </Suspense>
+      )}
+      {overlay === 'places' && (
+        <Suspense>
+          <PlacesDialog onClose={close} onDownload={() => runCommand('download')} />
+        </Suspense>
+      )}
+    </CommandContext>
+  )
+}
+
+/**
+ * Loads the dialogs right after the editor and mounts them closed, or mounts them at once when needed. React's `lazy`
+ * would show them only after the editor and the panels, which on a slow machine is many seconds after the keystroke.
+ */
+function useOverlays(isWanted: boolean, close: () => void) {
+  const [there, setThere] = useState<typeof import('./overlays.ts') | null>(null)
+  useEffect(() => {
+    if (there !== null) return
+    const load = () =>
+      void import('./overlays.ts').then(setThere, () => {
+        if (!isWanted) return
+        close()
+        tell(NOT_LOADED)
+      })
+    if (!isWanted) return whenIdle(load, 3000)
+    load()
+  }, [there, isWanted, close])
+  return there
+}

@@ -1,0 +1,35 @@
+import { hasPassed, passedEarlier, type AppStores, type LessonStores } from '../../../stores/index.ts'
+import { pathThrough, wayOn } from '../../course/next-lesson.ts'
+import { placeOf } from '../../course/lesson-position.ts'
+import type { Command, PageActions } from '../../workbench/commands/command.ts'
+
+/** Runs the checks. Once every check has passed, the same key leads on. */
+export function checkCommands(
+  app: AppStores,
+  { lesson, checks, ui, workspace, shared }: LessonStores,
+  page: PageActions,
+): Command[] {
+  const isPassed =
+    placeOf(app.cards, lesson.id) !== null &&
+    (checks.getState().status === 'idle'
+      ? shared === null && passedEarlier(app.progress.getState().byLesson[lesson.id], workspace.getState())
+      : hasPassed(checks.getState()))
+  const check = () => {
+    ui.getState().showPanel('checks')
+    void checks.getState().run()
+  }
+  const command: Command = {
+    id: 'check',
+    title: 'Check my work',
+    group: 'Lab',
+    enabled: checks.getState().status !== 'running',
+    run: check,
+  }
+  if (!isPassed) return [{ ...command, keys: 'Ctrl+Enter' }]
+  const { byLesson } = app.progress.getState()
+  const next = wayOn(pathThrough(app.cards, byLesson, app.settings.getState().corePath, lesson.id), lesson.id, byLesson)
+  return [
+    { ...command, paletteOnly: true },
+    { id: 'go-on', title: `Go on: ${next.title}`, group: 'Lab', keys: 'Ctrl+Enter', run: () => page.goTo(next.path) },
+  ]
+}

@@ -1,0 +1,20 @@
+import { lazy } from 'react'
+import { PlaceButton } from '../places/PlaceButton.tsx'
+import { DeployButton } from '../sitting/lazy-sitting.ts'
+import type { WorkbenchParts } from '../workbench/parts.ts'
+import { PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
+import { Notices } from './notices/Notices.tsx'
+import { ProsePane } from './ProsePane.tsx'
+
+const NameDialog = lazy(async () => ({ default: (await import('./commands/overlays.ts')).NameDialog }))
+
+export const PARTS: WorkbenchParts = {
+  Text: ProsePane,
+  Notices,
+  ServiceMap,
+  PanelDeck,
+  TimeBar,
+  NameDialog,
+  RuntimeButton: PlaceButton,
+  DeployButton,
+}

@@ -1,0 +1,42 @@
+import { useRef } from 'react'
+import type { SavedFault } from '../../stores/contract.ts'
+import { useRun, type RunState } from '../../stores/index.ts'
+import { faults, type FaultView } from '../../../views/reducers/faults.ts'
+import { useMoment, useView } from './time/moment.ts'
+
+/**
+ * Returns the faults that are active at the moment in view. The array stays the same until one is injected or cleared.
+ */
+export function useArmedFaults(): readonly FaultView[] {
+  const moment = useMoment()
+  const view = useView(faults, moment)
+  const isLive = useRun((run) => run.status === 'running' || run.status === 'paused')
+  const last = useRef<readonly FaultView[]>([])
+  const armed = isLive && moment.source.kind !== 'check' ? [...view.armed.values()] : []
+  if (armed.length !== last.current.length || armed.some(({ armedSeq }, i) => armedSeq !== last.current[i]!.armedSeq))
+    last.current = armed
+  return last.current
+}
+
+export const armedIn = ({ events }: Pick<RunState, 'events'>): FaultView[] => [
+  ...faults.apply(faults.create(), events).armed.values(),
+]
+
+/**
+ * Returns the id under which a saved fault is active. Compares the parameters, because faults from the panel have other
+ * ids.
+ */
+export function armedIdOf(saved: SavedFault, armed: Iterable<FaultView>): string | undefined {
+  const wanted = sameText(saved)
+  for (const fault of armed) if (sameText(fault) === wanted) return fault.id
+  return undefined
+}
+
+const sameText = ({ spec, scope }: Pick<SavedFault, 'spec' | 'scope'>): string =>
+  JSON.stringify(
+    [spec, scope].map((part) =>
+      Object.entries(part)
+        .filter(([, value]) => value !== undefined)
+        .sort(),
+    ),
+  )

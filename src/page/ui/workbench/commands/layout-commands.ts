@@ -1,0 +1,41 @@
+import type { AppStores, LessonStores } from '../../../stores/index.ts'
+import { ENLARGE_KEYS, isTextFolded } from '../layout.ts'
+import { releaseLayout, switchLayout } from '../write-or-watch.ts'
+import type { Command } from './command.ts'
+
+/** The commands that divide the room between the text, the code and the lab. */
+export function layoutCommands(app: AppStores, stores: LessonStores): Command[] {
+  const settings = app.settings.getState()
+  const { enlarged, enlarge } = stores.ui.getState()
+  return [
+    {
+      id: 'layout',
+      title: 'Switch between Write and Watch',
+      group: 'View',
+      keys: 'Alt+Shift+C',
+      run: () => switchLayout(app, stores),
+    },
+    {
+      id: 'release-layout',
+      title: 'Let each step choose the layout again',
+      group: 'View',
+      paletteOnly: true,
+      enabled: stores.lesson.id in settings.layouts,
+      run: () => releaseLayout(app, stores),
+    },
+    {
+      id: 'fold-prose',
+      title: 'Fold or show the lesson text',
+      group: 'View',
+      keys: 'Alt+Shift+T',
+      run: () => settings.setFolded('wide', isTextFolded(settings) ? [] : ['prose']),
+    },
+    ...(['code', 'map', 'panel'] as const).map((part): Command => ({
+      id: `enlarge-${part}`,
+      title: `Enlarge or shrink the ${part}`,
+      group: 'View',
+      keys: ENLARGE_KEYS[part],
+      run: () => enlarge(enlarged === part ? null : part),
+    })),
+  ]
+}

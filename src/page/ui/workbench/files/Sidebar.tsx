@@ -1,0 +1,91 @@
+import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react'
+import { FilePlus, FolderTree, Search } from 'lucide-react'
+import { canEdit, useLessonStores, useSettings, useUi, useWorkspace } from '../../../stores/index.ts'
+import type { SidebarView } from '../../../stores/ui.ts'
+import { useCommand } from '../commands/use-command.ts'
+import { classes, Guard, IconButton, NOT_LOADED } from '../../design/index.ts'
+import { loadEditor } from '../../editor/load.ts'
+import { nextTask, whenIdle } from '../../common/idle.ts'
+import { useIsPhone } from '../../common/use-media-query.ts'
+import { isLargeProject, sidebarView } from './sidebar-view.ts'
+import styles from './Sidebar.module.css'
+
+/** The views wait for the text and the buttons to load, and let the editor's request go first. */
+const SidebarViews = lazy(() =>
+  new Promise<void>((resolve) => void whenIdle(resolve, 500))
+    // The editor's own idle callback may run later than this one. The editor reports a failure itself.
+    .then(() => void loadEditor().catch(() => {}))
+    .then(nextTask)
+    .then(() => import('./SidebarViews.tsx')),
+)
+
+function useSidebarView(): SidebarView | null {
+  return sidebarView({
+    sidebar: useUi((ui) => ui.sidebar),
+    isCodeCovered: useUi((ui) => ui.isCodeCovered),
+    fileTree: useSettings((settings) => settings.fileTree),
+    isLarge: isLargeProject(useLessonStores()),
+    isPhone: useIsPhone(),
+  })
+}
+
+/** The start of the editor's bar. While the sidebar is open, this is its heading, so the buttons keep their places. */
+export function SidebarButtons() {
+  const view = useSidebarView()
+  const isPhone = useIsPhone()
+  const command = useCommand()
+  const close = useUi((ui) => ui.closeSidebar)
+  const isEditable = useWorkspace((workspace) => canEdit(workspace.hold))
+  return (
+    <div className={classes(styles.buttons, view !== null && !isPhone && styles[view])}>
+      <IconButton
+        label="File tree"
+        keys="Ctrl+B"
+        size="sm"
+        aria-expanded={view === 'files'}
+        onPress={() => command('file-tree')}
+      >
+        <FolderTree />
+      </IconButton>
+      <IconButton
+        label="Search in all files"
+        keys="Ctrl+Shift+F"
+        size="sm"
+        aria-expanded={view === 'search'}
+        onPress={() => (view === 'search' ? close() : command('search-files'))}
+      >
+        <Search />
+      </IconButton>
+      {view === 'files' && isEditable && !isPhone && (
+        <IconButton label="New file…" keys="Alt+N" size="sm" className={styles.new} onPress={() => command('new-file')}>
+          <FilePlus />
+        </IconButton>
+      )}
+    </div>
+  )
+}
+
+/** Puts the file tree or the search beside the code. On a phone they take its place until a file is chosen. */
+export function WithSidebar({ children }: { children: ReactNode }) {
+  const { workspace, ui } = useLessonStores()
+  const view = useSidebarView()
+  const covers = useIsPhone() && view !== null
+  const [wasOpened, setOpened] = useState(false)
+  if (view !== null && !wasOpened) setOpened(true)
+  useEffect(
+    () => workspace.subscribe(({ active }, before) => active !== before.active && ui.getState().uncoverCode()),
+    [workspace, ui],
+  )
+  return (
+    <div className={styles.split}>
+      <div className={classes(styles.sidebar, view !== null && styles[covers ? 'cover' : view])} hidden={view === null}>
+        <Guard instead={() => <p role="alert">{NOT_LOADED}</p>}>
+          <Suspense>{wasOpened && <SidebarViews view={view} />}</Suspense>
+        </Guard>
+      </div>
+      <div className={styles.code} inert={covers}>
+        {children}
+      </div>
+    </div>
+  )
+}

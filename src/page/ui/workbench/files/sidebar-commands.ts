@@ -1,0 +1,27 @@
+import type { AppStores, LessonStores } from '../../../stores/index.ts'
+import type { Command } from '../commands/command.ts'
+import { keepTyping } from '../../common/early-input.ts'
+import { PHONE } from '../../common/phone.ts'
+import { PANE } from '../panes.ts'
+import { isLargeProject, sidebarView } from './sidebar-view.ts'
+
+export function sidebarCommands({ settings }: AppStores, stores: LessonStores): Command[] {
+  const ui = stores.ui.getState()
+  const toggleTree = () => {
+    const isPhone = window.matchMedia(PHONE).matches
+    const view = sidebarView({ ...ui, ...settings.getState(), isLarge: isLargeProject(stores), isPhone })
+    // While the code is out of view, the key brings it back with its tree.
+    const isShown = view === 'files' && document.querySelector(`[${PANE}=code]`)?.checkVisibility() === true
+    if (!isPhone) settings.getState().setFileTree(isShown ? 'hidden' : 'shown')
+    if (isShown) ui.closeSidebar()
+    else ui.showSidebar('files')
+  }
+  const search = () => {
+    keepTyping('search')
+    ui.showSidebar('search')
+  }
+  return [
+    { id: 'file-tree', title: 'Show or hide the file tree', group: 'Files', keys: 'Ctrl+B', run: toggleTree },
+    { id: 'search-files', title: 'Search in all files', group: 'Files', keys: 'Ctrl+Shift+F', run: search },
+  ]
+}

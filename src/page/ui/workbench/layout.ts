@@ -1,0 +1,42 @@
+import type { Settings } from '../../stores/index.ts'
+
+/** From this width, there is room for the text, the code and the lab side by side. */
+export const MONITOR = '(min-width: 1800px)'
+/** The width of the folded text, px. */
+export const RAIL = 36
+
+export const ENLARGE_KEYS = { code: 'Alt+Shift+L', map: 'Alt+Shift+M', panel: 'Alt+Shift+P' } as const
+
+/**
+ * The boundaries that the learner can move. `text` is between the text and everything else. The code is above the lab
+ * (`code-above`) or beside it. The map is beside the panels, above them in a column, or above them while watching.
+ */
+export type Boundary = 'text' | 'code-above' | 'code-beside' | 'map-beside' | 'map-above' | 'map-watching'
+
+type Sizes = Pick<Settings, 'layout'>
+
+/** The group in the settings that holds the boundaries. */
+export const BOUNDARIES = 'boundaries'
+
+/** Returns the share of the pane before a boundary, in per cent, if the learner has moved that boundary. */
+export const chosenShare = (settings: Sizes, boundary: Boundary): number | undefined =>
+  settings.layout[BOUNDARIES]?.[boundary] ?? fromThreeColumns(settings)[boundary]
+
+/** Settings from earlier versions have the sizes of three columns, and of the map in the third. */
+function fromThreeColumns({ layout }: Sizes): Partial<Record<Boundary, number | undefined>> {
+  const { prose, code, panels } = layout['lesson'] ?? {}
+  return {
+    text: prose,
+    'code-beside': code && panels ? (100 * code) / (code + panels) : undefined,
+    'map-above': layout['panels']?.['map'],
+  }
+}
+
+export const isTextFolded = ({ folded }: Pick<Settings, 'folded'>): boolean =>
+  folded['wide']?.includes('prose') ?? false
+
+/** Returns the text's share of a page that is `width` px wide, in per cent. */
+export function textShare(settings: Pick<Settings, 'layout' | 'folded'>, width: number): number {
+  if (isTextFolded(settings)) return (100 * RAIL) / width
+  return chosenShare(settings, 'text') ?? (100 * Math.min(Math.max(width * 0.3125, 300), 500)) / width
+}

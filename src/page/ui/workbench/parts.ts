@@ -1,0 +1,22 @@
+import { createContext, useContext, type ComponentProps, type ComponentType } from 'react'
+import type { NameDialog } from './NameDialog.tsx'
+
+/** What a page puts into the workbench, which knows no lesson, project or exam. */
+export interface WorkbenchParts {
+  /** The pane beside the code. */
+  Text: ComponentType
+  Notices: ComponentType
+  ServiceMap: ComponentType<{ snug?: boolean }>
+  PanelDeck: ComponentType
+  TimeBar: ComponentType
+  /** It loads with the page's other dialogs. */
+  NameDialog: ComponentType<ComponentProps<typeof NameDialog>>
+  /** Chooses where the lab runs. A phone has no room for it in the header. */
+  RuntimeButton: ComponentType
+  /** Takes the place of Run in a sitting. */
+  DeployButton: ComponentType<{ className?: string }>
+}
+
+export const PartsContext = createContext<WorkbenchParts | null>(null)
+
+export const useParts = (): WorkbenchParts => useContext(PartsContext)!

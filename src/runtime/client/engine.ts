@@ -1,0 +1,144 @@
+import { engineMessageSchema, type BootProgress, type EngineMessage, type HostMessage } from '../../contract/runtime.ts'
+import type { OutsideWorld } from '../../contract/world.ts'
+import type { Channel, OpenChannel } from './channel.ts'
+import { Watchdog } from './watchdog.ts'
+
+/** A task of the engine, identified by its run id. */
+export interface Job {
+  message(message: EngineMessage): void
+  /** The engine is gone and sends nothing more. */
+  failed(reason: string): void
+  world?: OutsideWorld | undefined
+  /** Set for a lab that somebody is watching. */
+  isLive?: boolean
+  /** The task waits for the page, so a silent engine does not count as hung. */
+  isResting?: boolean
+}
+
+interface EngineHooks {
+  progress(progress: BootProgress): void
+  snapshot(bytes: Uint8Array): void
+  /** The engine has failed or been terminated. Its jobs are told afterwards. */
+  lost(engine: Engine): void
+}
+
+interface CallOptions {
+  world?: OutsideWorld | undefined
+  /** Asks the engine to cancel the task, which still ends with a result. */
+  signal?: AbortSignal | undefined
+}
+
+/** An engine in another thread or process, with its jobs. It validates each message, and ends an engine that hangs. */
+export class Engine {
+  readonly #jobs = new Map<string, Job>()
+  readonly #hooks: EngineHooks
+  readonly #watchdog = new Watchdog(
+    () => this.post({ type: 'ping', runId: '', nonce: ++this.#pings }),
+    () => {
+      this.#channel.close()
+      this.#fail('the sandbox stopped responding and was terminated: something ran without ever returning')
+    },
+  )
+  #channel!: Channel
+  #pings = 0
+
+  private constructor(hooks: EngineHooks) {
+    this.#hooks = hooks
+  }
+
+  /** `awaited` resolves once somebody is waiting for this engine. */
+  static async open(openChannel: OpenChannel, hooks: EngineHooks, awaited: Promise<void>): Promise<Engine> {
+    const engine = new Engine(hooks)
+    engine.#channel = await openChannel(
+      { message: (raw) => engine.#receive(raw), failed: (reason) => engine.#fail(reason) },
+      hooks.progress,
+      awaited,
+    )
+    return engine
+  }
+
+  get hasLiveRun(): boolean {
+    return [...this.#jobs.values()].some(({ isLive }) => isLive)
+  }
+
+  readonly post = (message: HostMessage): void => this.#channel.post(message)
+
+  begin(runId: string, job: Job): void {
+    this.#jobs.set(runId, job)
+    this.updateWatchdog()
+  }
+
+  end(runId: string): void {
+    this.#jobs.delete(runId)
+    this.updateWatchdog()
+  }
+
+  /** Call this after changing a job's `isResting`. */
+  updateWatchdog(): void {
+    this.#watchdog.watch([...this.#jobs.values()].some(({ isResting }) => !isResting))
+  }
+
+  /** Sends the message that starts a task, and passes on the engine's messages until `receive` calls `finish`. */
+  call<T>(
+    message: HostMessage & { runId: string },
+    receive: (message: EngineMessage, finish: (result: T) => void) => void,
+    { world, signal }: CallOptions = {},
+  ): Promise<T> {
+    const { runId } = message
+    return new Promise<T>((resolve, reject) => {
+      const cancel = (): void => this.post({ type: 'cancel', runId })
+      const end = (): void => {
+        signal?.removeEventListener('abort', cancel)
+        this.end(runId)
+      }
+      const finish = (result: T): void => {
+        end()
+        resolve(result)
+      }
+      const failed = (reason: string): void => {
+        end()
+        reject(new Error(reason))
+      }
+      this.begin(runId, {
+        world,
+        message: (one) => (one.type === 'failed' ? failed(one.message) : receive(one, finish)),
+        failed,
+      })
+      signal?.addEventListener('abort', cancel)
+      this.post(message)
+    })
+  }
+
+  close(): void {
+    this.#watchdog.watch(false)
+    this.#channel.close()
+  }
+
+  #fail(reason: string): void {
+    this.#hooks.lost(this)
+    this.#watchdog.watch(false)
+    for (const job of [...this.#jobs.values()]) job.failed(reason)
+    this.#jobs.clear()
+  }
+
+  #receive(raw: unknown): void {
+    this.#watchdog.heard()
+    const parsed = engineMessageSchema.safeParse(raw)
+    if (!parsed.success) return // not part of the protocol, so nothing in it can be trusted
+    const message = parsed.data
+    if (message.type === 'snapshot') this.#hooks.snapshot(message.bytes)
+    const job = this.#jobs.get(message.runId)
+    if (!job) return // belongs to a run that has ended
+    if (message.type === 'world') void this.#askWorld(job, message)
+    else job.message(message)
+  }
+
+  async #askWorld(job: Job, { runId, request }: Extract<EngineMessage, { type: 'world' }>): Promise<void> {
+    try {
+      const response = await (job.world?.(request) ?? null)
+      this.post({ type: 'world', runId, id: request.id, response })
+    } catch (error) {
+      this.post({ type: 'world', runId, id: request.id, response: null, error: String(error) })
+    }
+  }
+}
