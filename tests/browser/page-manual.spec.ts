@@ -73,7 +73,7 @@ test('[K23] a log line and a problem link to the manual, which opens beside the 
   await replaceFile(page, 'services:\n  load:\n    image: grafana/k6\n    command: run load.js\n')
   const [manual] = await Promise.all([
     page.waitForEvent('popup'),
-    page.getByRole('link', { name: 'docs/projects/COMPOSE.md, Load tests' }).click(),
+    page.getByRole('link', { name: 'docs/projects/SERVERS.md, Load tests' }).click(),
   ])
   await expect(heading(manual, 'Load tests')).toBeInViewport()
 })

@@ -139,7 +139,7 @@ export function imageProblem(image: string): ImageProblem | null {
   if (same)
     return {
       message: `${image} has other settings than the image that a lab simulates`,
-      help: `Write image: ${same}, and its own settings (docs/projects/COMPOSE.md, Servers).`,
+      help: `Write image: ${same}, and its own settings (docs/projects/SERVERS.md).`,
       isOther: true,
     }
   const other = INSTEAD.find(([pattern]) => pattern.test(lastPart(name)))

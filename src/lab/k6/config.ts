@@ -8,7 +8,7 @@ import { readThresholds } from './thresholds.ts'
 
 const EXAMPLE = 'command: run /scripts/load.yaml'
 const HELP =
-  'Describe the load in a YAML file (docs/projects/COMPOSE.md, Load tests), mount it under `volumes`, and name it in `command`: run /scripts/load.yaml'
+  'Describe the load in a YAML file (docs/projects/SERVERS.md, Load tests), mount it under `volumes`, and name it in `command`: run /scripts/load.yaml'
 
 /**
  * Reads the file that the command of a k6 names. Names and defaults:

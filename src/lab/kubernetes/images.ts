@@ -50,7 +50,7 @@ function withoutCompose(help: string): string {
   if (help.includes('PostgreSQL instead'))
     return 'Use PostgreSQL instead: `image: postgres:17`, with `POSTGRES_PASSWORD` and the driver psycopg.'
   return /depends_on|profile|\n/.test(help)
-    ? 'Remove it, or use one of the servers that a lab has (docs/projects/COMPOSE.md, Servers).'
+    ? 'Remove it, or use one of the servers that a lab has (docs/projects/SERVERS.md).'
     : help
 }
 
