@@ -44,6 +44,7 @@ services:
     command: ['worker', 'course', '--withheld=withheld']
 
   database:
+    # The school's tests use version 15. A data folder opens only in the major version that created it.
     image: postgres:17
     restart: unless-stopped
     environment:
