@@ -3,7 +3,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { manualReferences } from '../lib/manual.ts'
 
-/** Where docs/ may be: this module is in dist/ of the host's package, and in src/cli/ everywhere else. */
+/** Where docs/ may be: this module is in dist/ of the host's package, and in src/node/ everywhere else. */
 const ROOTS = ['..', '../..'].map((up) => path.resolve(path.dirname(fileURLToPath(import.meta.url)), up))
 
 /** Replaces the pages that a message names by paths that open from the current folder. */

@@ -2,7 +2,7 @@
  * The steps of a learner who follows a lesson's text, first with the starter, then with the solution. Names are those
  * of live links. `send` waits for the response, `begin` does not, and `probe` stands for an experiment's request that
  * times out. In a cluster, `kubectl ARGS` waits for the command, which must succeed, and `failing kubectl ARGS` for one
- * that must fail. `edit PATH` pastes the solution's version of a file, and `edit PATH 'OLD' 'NEW'` replaces a text in
+ * that must fail. `edit PATH` pastes the solution's version of a file, and `edit PATH 'OLD' 'NEW'` replaces a string in
  * it; the next kubectl sends the edit. exercises.test.ts takes them in Node, and tests/browser/walk in the page.
  */
 export interface Walk {

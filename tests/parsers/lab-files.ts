@@ -224,12 +224,14 @@ const ignored: TextParser = {
   quotes: [],
 }
 
-/** A syntax tree in which each word of plain text is that text, however it was quoted. */
+/** A syntax tree in which each word of plain text is that text, however it was quoted. It omits the sources. */
 const withLiterals = (tree: unknown): unknown =>
-  JSON.parse(JSON.stringify(tree), (_, value: unknown) =>
-    Array.isArray(value) && value.length > 0 && value.every((part) => part?.kind === 'text')
-      ? value.map((part) => part.text).join('')
-      : value,
+  JSON.parse(
+    JSON.stringify(tree, (_, node) => (node?.kind === 'simple' ? { ...node, text: undefined } : node)),
+    (_, value: unknown) =>
+      Array.isArray(value) && value.length > 0 && value.every((part) => part?.kind === 'text')
+        ? value.map((part) => part.text).join('')
+        : value,
   )
 
 /** Commands that a start script may contain before one that the lab does not support. */

@@ -7,7 +7,7 @@ import type { LessonPlace } from '../find-lessons.ts'
 import { withPackagesSaid } from '../packages/provide.ts'
 import type { SandboxPool } from '../sandbox/pool.ts'
 
-export const lessonFilesOnDisk = ({ folder, chosenBy }: LessonPlace): LessonFiles => ({
+const lessonFilesOnDisk = ({ folder, chosenBy }: LessonPlace): LessonFiles => ({
   pathOf: (file) => path.join(folder, file),
   read: (file) => fs.readFile(file, 'utf8'),
   readAll: () => readFiles(folder, []),

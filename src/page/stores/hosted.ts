@@ -13,6 +13,7 @@ import type { SettingsStore } from './settings.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import { createUi } from './ui.ts'
 import { contentOf, createWorkspace } from './workspace.ts'
+import { RunJoiner } from './run/join.ts'
 
 /**
  * Opens the lab that a host on this machine runs from its own folder. The learner can watch and control it here, but
@@ -33,7 +34,16 @@ export async function openHosted(
   const workspace = createWorkspace(lesson, null)
   workspace.setState({ hold: 'viewing' })
   const files = () => workspace.getState().files
-  const run = createRun({ lessonId: lesson.id, seed: 1, pace: settings.getState().pace, files, join }, ports)
+  const run = createRun(
+    {
+      lessonId: lesson.id,
+      seed: 1,
+      pace: settings.getState().pace,
+      files,
+      joiner: (context) => new RunJoiner(context, join),
+    },
+    ports,
+  )
   const checks = createChecks({ lesson, files, checks: () => ({}), onVerdict: () => {} }, ports)
   const ui = createUi()
   // This lesson's text is only two lines, so a phone shows the panels first.

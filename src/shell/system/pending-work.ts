@@ -7,12 +7,19 @@ import { until, type Run } from './task.ts'
  */
 export type Await = <T>(work: (flush: () => void) => Promise<T>) => Run<T>
 
+/** The host's package runs on a Node without Promise.withResolvers. */
+function newSignal(): { promise: Promise<void>; resolve(): void } {
+  let resolve = (): void => {}
+  const promise = new Promise<void>((done) => (resolve = done))
+  return { promise, resolve }
+}
+
 /** Joins the promises of a host's commands to a machine, whose processes are generators. */
 export class PendingWork {
   /** Work begins only after the machine's output so far has been written, so that all output stays in order. */
   readonly #queued: (() => void)[] = []
   #running = 0
-  #progress = Promise.withResolvers<void>()
+  #progress = newSignal()
   #error: { cause: unknown } | null = null
 
   readonly wait: Await = <T>(work: (flush: () => void) => Promise<T>): Run<T> => {
@@ -42,7 +49,7 @@ export class PendingWork {
     const isBusy = this.#running + this.#queued.length > 0
     for (const start of this.#queued.splice(0)) start()
     await (isBusy ? this.#progress.promise : sleep())
-    this.#progress = Promise.withResolvers()
+    this.#progress = newSignal()
     if (this.#error) throw this.#error.cause
   }
 }

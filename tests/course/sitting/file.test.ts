@@ -59,7 +59,10 @@ it.each([
   [text.slice(0, 150), { problem: 'it is damaged: it is cut short', lesson }],
   [text.replace('"seed":', '"seed"'), { problem: 'it is damaged: it is not valid JSON', lesson }],
   [latin1, { problem: 'it is damaged: it is neither UTF-8 nor UTF-16', lesson }],
-  [changed({ version: 2, commands: 'new' }), { problem: 'it is from a newer version of Faultline', lesson }],
+  [
+    changed({ version: 2, commands: 'new' }),
+    { problem: 'it is from a newer version of Faultline', lesson, isNewer: true },
+  ],
   [changed({ seed: -1 }), { problem: 'it is damaged: "seed" is missing or invalid', lesson }],
   ['{"format": "faultline-progress"}', { problem: 'it is a file of saved progress, not a sitting' }],
   ['null', { problem: 'it is not a sitting that the page has saved' }],

@@ -1,7 +1,7 @@
 import type { openSockets } from '../browse/sockets.ts'
 import type { Pace, Run } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
-import type { JoinRun, StorePorts } from '../ports.ts'
+import type { StorePorts } from '../ports.ts'
 import { Lifecycle } from './lifecycle.ts'
 import type { Replay } from './request.ts'
 import type { RunState } from './state.ts'
@@ -14,8 +14,8 @@ export interface RunInputs {
   files(): ProjectFiles
   /** A recorded run to replay. The learner may continue from its end. */
   replay?: Replay
-  /** Finds a run elsewhere. If given, Run joins that one instead of starting a lab in this page. */
-  join?: JoinRun
+  /** If given, Run joins a run elsewhere instead of starting a lab in this page. */
+  joiner?(context: RunContext): { start(): Promise<void>; leave(): void }
   /**
    * Returns the earlier moment that the learner is looking at; null for the present. Without this function, the run
    * never goes back.

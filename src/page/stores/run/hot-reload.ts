@@ -99,7 +99,7 @@ export class HotReload {
   /** kubectl reads the editor's manifests, and each container that starts after it has the editor's code. */
   withEdits(command: KubectlCommand): KubectlCommand {
     const { current, inputs, get } = this.#context
-    if (command.files !== undefined || inputs.join || inputs.replay?.forwardOnly) return command
+    if (command.files !== undefined || inputs.joiner || inputs.replay?.forwardOnly) return command
     const files = editsForCluster(get().lab!, current.deployed, inputs.files())
     current.deployed = applyEdits(current.deployed, files)
     return Object.keys(files).length === 0 ? command : { ...command, files }

@@ -5,7 +5,6 @@ import { beginRun, type RunContext, type RunInputs, type RunPorts } from './cont
 import { loadFailure } from './failures.ts'
 import { goBack } from './go-back.ts'
 import { HotReload } from './hot-reload.ts'
-import { RunJoiner } from './join.ts'
 import { Lifecycle } from './lifecycle.ts'
 import { paceActions } from './pace.ts'
 import type { PastRun } from './past-run.ts'
@@ -31,7 +30,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
     set: (change) => store.setState(change),
   }
   const reload = new HotReload(context)
-  const joiner = inputs.join && new RunJoiner(context, inputs.join)
+  const joiner = inputs.joiner?.(context)
 
   async function start(past: PastRun | null, pausesAtEnd = false): Promise<void> {
     if (context.get().status !== 'starting') await (joiner?.start() ?? startRun(context, reload, past, pausesAtEnd))

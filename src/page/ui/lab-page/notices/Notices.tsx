@@ -1,8 +1,7 @@
-import { lazy, Suspense, useState } from 'react'
+import { lazy, Suspense } from 'react'
 import { editsOf } from '../../../../contract/files.ts'
-import { labFileIn } from '../../../../contract/lab.ts'
 import { UPDATED } from '../../../../lib/site-update.ts'
-import { HOSTED, useAppStores, useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
+import { useAppStores, useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
 import { useServiceFailures } from '../../editor/use-markers.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Button, InlineCode } from '../../design/index.ts'
@@ -14,20 +13,14 @@ import styles from '../../workbench/Notices.module.css'
 
 const WentBack = lazy(async () => ({ default: (await import('./WentBack.tsx')).WentBack }))
 const ClusterNotices = lazy(() => import('./ClusterNotices.tsx'))
-const ConflictNotice = lazy(() => import('./ConflictNotice.tsx'))
-const CorrectionsDialog = lazy(() => import('./CorrectionsDialog.tsx'))
-
-/** Whether the open folder has no lab yet. */
-const useHasNoLabYet = (): boolean => {
-  const { folder } = useLessonStores()
-  return useWorkspace((workspace) => folder !== null && labFileIn(workspace.files) === undefined)
-}
+const WorkspaceNotices = lazy(() => import('./WorkspaceNotices.tsx'))
 
 /** Marks the element that contains the notices. */
 export const NOTICES = 'data-notices'
 
 /** Notices that the learner needs now, the most urgent first. Each offers an action. */
 export function Notices() {
+  const hasWorkspaceNotices = useHasWorkspaceNotices()
   const hasWentBack = useRun(({ left }) => left.length > 0)
   const { shared, sitting } = useLessonStores()
   const hasCluster = useRun(
@@ -35,11 +28,11 @@ export function Notices() {
   )
   return (
     <div className={styles.notices} {...{ [NOTICES]: '' }}>
-      <OtherTab />
-      <ChangedInFolder />
-      <LessonCorrected />
-      <NotStored />
-      <ComposeProblems />
+      {hasWorkspaceNotices && (
+        <Suspense>
+          <WorkspaceNotices />
+        </Suspense>
+      )}
       <LazyPackageNotices>
         <ComposeChanged />
       </LazyPackageNotices>
@@ -61,146 +54,17 @@ export function Notices() {
   )
 }
 
-function OtherTab() {
-  const { autosave, folder, playground } = useLessonStores()
-  const subject = playground === undefined ? 'lesson' : 'project'
-  const hold = useWorkspace((workspace) => workspace.hold)
-  // A shared run already has its banner at the top of the page.
-  if (hold === 'editing' || hold === 'viewing' || folder !== null) return null
-  if (hold === 'reading') {
-    return (
-      <Notice
-        meaning="degraded"
-        title={`This ${subject} is open in another tab.`}
-        actions={
-          <Button size="sm" onPress={() => void autosave.takeOver()}>
-            Edit here
-          </Button>
-        }
-      >
-        This tab shows the same files, read-only.
-      </Notice>
-    )
-  }
-  return (
-    <Notice
-      meaning="degraded"
-      title={`Another tab has saved different edits to this ${subject}.`}
-      actions={
-        <>
-          <Button size="sm" onPress={() => void autosave.yieldToOther()}>
-            Use the other tab’s
-          </Button>
-          <Button size="sm" variant="primary" onPress={() => void autosave.takeOver()}>
-            Keep these
-          </Button>
-        </>
-      }
-    >
-      Nothing is overwritten until you choose.
-    </Notice>
-  )
-}
-
-/** A new edition of the lesson differs from the one that the learner's work began with. Their work stays as it is. */
-function LessonCorrected() {
-  const { lesson, folder, shared, workspace } = useLessonStores()
-  const known = useWorkspace((state) => state.known)
-  const start = useWorkspace((state) => state.start)
-  const isEditing = useWorkspace((state) => state.hold === 'editing')
-  const [isOpen, setOpen] = useState(false)
-  const names = Object.keys(editsOf(known, start))
-  if (names.length === 0 || !isEditing || folder !== null || shared !== null || lesson.id === HOSTED) return null
-  return (
-    <Notice
-      title={`This lesson was corrected: ${names.join(', ')}.`}
-      actions={
-        <>
-          <Button size="sm" onPress={() => setOpen(true)}>
-            See what changed
-          </Button>
-          <Button size="sm" variant="quiet" onPress={() => workspace.getState().knowStart()}>
-            Dismiss
-          </Button>
-        </>
-      }
-    >
-      Your work and your points are kept.
-      {isOpen && (
-        <Suspense>
-          <CorrectionsDialog onClose={() => setOpen(false)} />
-        </Suspense>
-      )}
-    </Notice>
-  )
-}
-
-/** Another program has changed a file that was being edited here. */
-function ChangedInFolder() {
-  const { autosave, folder } = useLessonStores()
-  return folder === null ? null : (
-    <Suspense>
-      <ConflictNotice folder={folder} autosave={autosave} />
-    </Suspense>
-  )
-}
-
-function NotStored() {
-  const command = useCommand()
+/** Most visits need none of them. */
+function useHasWorkspaceNotices(): boolean {
   const { folder } = useLessonStores()
-  const save = useWorkspace((workspace) => workspace.save)
-  if (save.kind !== 'memory') return null
-  return (
-    <Notice
-      meaning="degraded"
-      title={save.reason}
-      actions={
-        <Button size="sm" onPress={() => command('download')}>
-          Download the files
-        </Button>
-      }
-    >
-      {folder === null
-        ? 'Everything works, but your edits are lost when this tab closes.'
-        : 'Your edits are kept in this browser, and saved when the folder is available again.'}
-    </Notice>
+  const hasProblems = useRun((run) => run.problems.length > 0)
+  const isUnusual = useWorkspace(
+    ({ hold, save, known, start }) =>
+      (hold !== 'editing' && hold !== 'viewing') ||
+      save.kind === 'memory' ||
+      Object.keys(editsOf(known, start)).length > 0,
   )
-}
-
-function ComposeProblems() {
-  const problems = useRun((run) => run.problems)
-  const revealCode = useUi((ui) => ui.revealCode)
-  // A folder without a lab has its own notice, which explains how to add one.
-  const isToCome = useHasNoLabYet()
-  if (problems.length === 0 || isToCome) return null
-  const first = problems[0]!
-  return (
-    <Notice meaning="failed" title={`${first.file} cannot be run yet.`}>
-      <ul className={styles.list}>
-        {problems.map((problem) => (
-          <li key={`${problem.file}:${problem.line}:${problem.key}:${problem.message}`}>
-            <p>
-              <button type="button" className={styles.place} onClick={() => revealCode(problem.file, problem.line)}>
-                {problem.file === first.file ? 'line ' : `${problem.file}:`}
-                {problem.line}
-              </button>
-              {problem.key !== '' && (
-                <>
-                  <code>{problem.key}</code>:{' '}
-                </>
-              )}
-              <InlineCode text={problem.message} />
-            </p>
-            {problem.help !== '' && (
-              <p className={styles.help}>
-                <InlineCode text={problem.help} />
-              </p>
-            )}
-          </li>
-        ))}
-      </ul>
-    </Notice>
-  )
+  return folder !== null || hasProblems || isUnusual
 }
 
 /**
