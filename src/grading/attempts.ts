@@ -4,10 +4,10 @@ import { gradedFiles } from '../contract/learner-files.ts'
 import { variantOf } from '../contract/variants.ts'
 import { withCurrentStarter } from '../course/lesson/earlier-editions.ts'
 import { overlay } from '../course/lesson/overlay.ts'
-import type { Decisions } from './decisions.ts'
+import type { Decisions } from './instructor-decisions.ts'
 import { gradeKey, variantFor, type GradedLesson } from './grader.ts'
 import type { Catalogue } from './intake/catalogue.ts'
-import { askedOf, isSameText } from './intake/resemblance.ts'
+import { filesToEdit, isSameText } from './intake/resemblance.ts'
 import type { Found } from './intake/sorting.ts'
 import type { Submission } from './intake/submissions.ts'
 import { someOf } from './intake/unused.ts'
@@ -90,7 +90,7 @@ function prepare(
   const { lesson } = graded
   const { extension, override, seed } = decisions.about(learner, id)
   const submitted = withCurrentStarter(graded, found.files)
-  const asked = lesson.sitting ? [] : askedOf(lesson)
+  const asked = lesson.sitting ? [] : filesToEdit(lesson)
   // A milestone requires no file by its name.
   const missing = lesson.milestone ? [] : asked.filter((file) => !Object.hasOwn(found.files, file))
   // A project with none of these files has been rearranged, and its Compose file says how.

@@ -3,7 +3,7 @@ import { onInterrupt } from '../node/interrupt.ts'
 import { plain } from '../lib/terminal-text.ts'
 import type { Attempt } from './attempts.ts'
 import { Grader, secondsFor, type Grade } from './grader.ts'
-import { KeptGrades } from './kept.ts'
+import { GradeCache } from './grade-cache.ts'
 
 interface Shard {
   part: number
@@ -30,7 +30,7 @@ export async function gradeAll(
   attempts: readonly Attempt[],
   { out, shard = { part: 1, of: 1 }, jobs = defaultJobs(), seconds, randomRuns }: Batch,
 ): Promise<Map<string, Grade>> {
-  const kept = new KeptGrades(out)
+  const kept = new GradeCache(out)
   const grades = new Map<string, Grade>()
   const todo: Attempt[] = []
   for (const attempt of new Map(attempts.map((one) => [one.key, one])).values()) {

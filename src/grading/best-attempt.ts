@@ -1,5 +1,5 @@
 import type { Grade } from './grader.ts'
-import { worthOf } from './lateness/penalty.ts'
+import { creditAfterPenalty } from './lateness/penalty.ts'
 import type { Timing } from './lateness/timing.ts'
 import type { LessonPolicy } from './grading-yaml.ts'
 import type { Replayed } from './sitting.ts'
@@ -36,7 +36,7 @@ export function rank(
   const distinct = sorted.filter(({ key }, i) => sorted.findIndex((other) => other.key === key) === i)
   const graded = distinct.map((attempt, i): GradedAttempt =>
     i < policy.attempts
-      ? { ...attempt, counted: round(attempt.grade.points * worthOf(attempt, policy)) }
+      ? { ...attempt, counted: round(attempt.grade.points * creditAfterPenalty(attempt, policy)) }
       : { ...attempt, counted: 0, isExtra: true },
   )
   const best = graded.reduce((one, other) =>

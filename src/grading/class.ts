@@ -7,7 +7,7 @@ import { plain } from '../lib/terminal-text.ts'
 import { warnOnce } from '../node/warnings.ts'
 import { attemptsOf, type Attempt, type Rules } from './attempts.ts'
 import { gradedLessons } from './course.ts'
-import { Decisions } from './decisions.ts'
+import { Decisions } from './instructor-decisions.ts'
 import { Catalogue } from './intake/catalogue.ts'
 import { readSubmissions } from './intake/submissions.ts'
 import { someOf, type Unused } from './intake/unused.ts'
@@ -17,7 +17,7 @@ import { layoutOf } from './roster/layout.ts'
 import { Learners, type Learner } from './roster/match-uploads.ts'
 import { Roster } from './roster/roster.ts'
 import { submittedLessons } from './standings.ts'
-import { readTable, type Table } from './table.ts'
+import { readTable, type Table } from './spreadsheet.ts'
 
 /** The files and folders that describe a class. */
 export interface ClassInputs {

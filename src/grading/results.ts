@@ -1,7 +1,7 @@
 import type { GradedAttempt } from './best-attempt.ts'
 import type { GradedCheck } from './grader.ts'
 import type { Unused } from './intake/unused.ts'
-import type { Similar } from './similar.ts'
+import type { Similar } from './similarity.ts'
 
 /** A learner's grade in a lesson. */
 export interface Standing {

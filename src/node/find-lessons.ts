@@ -20,7 +20,7 @@ import { listed } from '../lab/problems.ts'
 import { UsageError } from '../contract/usage-error.ts'
 
 /** How commands find the course and the lessons that their arguments name. */
-export interface LessonPlace {
+export interface LessonLocation {
   folder: string
   /** For a built-in lesson: the lessons/ of the course that has chosen it. */
   chosenBy?: string
@@ -45,14 +45,14 @@ export function openCourse(courseDir: string, which: 'fatal' | 'problems' = 'fat
   return course
 }
 
-export const placeIn = (course: Course, { folder, isBuiltIn }: CourseLesson): LessonPlace =>
+export const placeIn = (course: Course, { folder, isBuiltIn }: CourseLesson): LessonLocation =>
   isBuiltIn ? { folder, chosenBy: course.folder } : { folder }
 
 /**
  * [D8] Finds a lesson by its folder, or by its name in the course at `courseDir`. Returns null if `given` is something
  * else, such as a project.
  */
-export function findLesson(given: string, courseDir = '.'): LessonPlace | null {
+export function findLesson(given: string, courseDir = '.'): LessonLocation | null {
   if (isFile(path.join(given, 'lesson.md'))) return placeOfFolder(given, courseDir)
   if (fs.existsSync(given)) return null
   const { course, name } = splitName(given, courseDir)
@@ -64,11 +64,11 @@ export function findLesson(given: string, courseDir = '.'): LessonPlace | null {
 }
 
 /** Whether an argument that may also be a project is meant as a lesson, even a misspelt one. */
-export const meansLesson = (given: string): boolean =>
+export const isLessonName = (given: string): boolean =>
   findLesson(given) !== null || (hasPrefix(given) && !fs.existsSync(given))
 
 /** Finds the lessons of a part, by its name in the course at `courseDir`. Returns none if there is no such part. */
-export function findPart(given: string, courseDir = '.'): LessonPlace[] {
+export function findPart(given: string, courseDir = '.'): LessonLocation[] {
   const { course, name } = splitName(given, courseDir)
   const { own, builtIn } = course.available.parts
   const made = course.parts.filter(({ id, isBuiltIn }) => !isBuiltIn && !own.includes(id)).map(({ id }) => id)
@@ -129,7 +129,7 @@ export const worldOf = async (given: string): Promise<OutsideWorld | undefined> 
   (await loadWorld(findLesson(given)?.folder ?? given)) ?? undefined
 
 /** The folder of a built-in lesson stands for that lesson in the user's course, if the course has it. */
-function placeOfFolder(folder: string, courseDir: string): LessonPlace {
+function placeOfFolder(folder: string, courseDir: string): LessonLocation {
   const real = fs.realpathSync(folder)
   if (!real.startsWith(BUILT_IN_LESSONS + path.sep)) return { folder }
   const course = courseAt(courseDir)

@@ -2,12 +2,12 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { isFile } from '../course/lesson/disk.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { didYouMean, findLesson, findPart, openCourse, placeIn, type LessonPlace } from './find-lessons.ts'
+import { didYouMean, findLesson, findPart, openCourse, placeIn, type LessonLocation } from './find-lessons.ts'
 
 const FORM = 'Give a lesson (lessons/NN-part/NN-lesson), or a folder of lessons.'
 
 /** Finds the lessons that an argument of `check` stands for: a lesson, a part or a whole course. */
-export function lessonsIn(given: string): LessonPlace[] {
+export function lessonsIn(given: string): LessonLocation[] {
   if (isFile(given)) throw new UsageError(`${given} is a file. Give the lesson's folder: ${path.dirname(given)}`)
   const lesson = findLesson(given)
   if (lesson !== null) return [lesson]
@@ -23,7 +23,7 @@ export function lessonsIn(given: string): LessonPlace[] {
 }
 
 /** A part's folder stands for the lessons in it, whichever part they are listed in. */
-const lessonsOfFolder = (part: string): LessonPlace[] =>
+const lessonsOfFolder = (part: string): LessonLocation[] =>
   fs
     .globSync('*/lesson.md', { cwd: part })
     .map((file) => path.dirname(file))

@@ -18,7 +18,7 @@ import { warnOnce } from './warnings.ts'
 /** Reads a folder as `filesInFolder` does, and prints which files are left out. */
 export async function readFolder(dir: string, own: readonly string[] = []): Promise<FolderReading> {
   const reading = await filesInFolder(dir, own)
-  sayLeft(dir, reading)
+  warnOfSkippedFiles(dir, reading)
   return reading
 }
 
@@ -43,7 +43,7 @@ export async function filesInFolder(dir: string, own: readonly string[] = []): P
   return intake.reading()
 }
 
-export const sayLeft = (dir: string, { left }: FolderReading): void => {
+export const warnOfSkippedFiles = (dir: string, { left }: FolderReading): void => {
   for (const { path: name, why } of left) warnOnce(`${plain(path.join(dir, name))} is left out: ${plain(why)}.`)
 }
 

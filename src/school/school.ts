@@ -3,7 +3,7 @@ import { gradedLessons } from '../grading/course.ts'
 import type { GradedLesson } from '../grading/grader.ts'
 import { NOTHING_WITHHELD, readWithheld, type Withheld } from '../grading/grading-yaml.ts'
 import { migrate } from './database/migrate.ts'
-import { openDatabase, type DatabasePlace } from './database/open.ts'
+import { openDatabase, type DatabaseLocation } from './database/open.ts'
 import type { Db } from './database/tables.ts'
 import { openQueue, type Queue } from './queue.ts'
 
@@ -35,7 +35,10 @@ export async function readSchoolCourse(folder: string, withheldFolder?: string):
   return { folder, title: course.title, lessons: await course.with(withheld), withheld }
 }
 
-export async function openSchool(place: DatabasePlace, given: Pick<School, 'course' | 'log' | 'now'>): Promise<School> {
+export async function openSchool(
+  place: DatabaseLocation,
+  given: Pick<School, 'course' | 'log' | 'now'>,
+): Promise<School> {
   const database = await openDatabase(place, given.log)
   const queue = await migrate(database.db)
     .then(() => openQueue(database, given.log))

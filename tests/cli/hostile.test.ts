@@ -136,7 +136,7 @@ const INSIDE = new URL('../../src/node/sandbox/enter-sandbox.ts', import.meta.ur
 it('what it may write while it starts (its own compiled modules) it cannot once it has', () => {
   const has = 'process.permission.has("fs.write", where)'
   const probe = `const where = ${JSON.stringify(COMPILED)}; const before = ${has}
-    import(${JSON.stringify(INSIDE)}).then(({ giveUpProgram }) => { giveUpProgram(); console.log(JSON.stringify([before, ${has}, process.permission.has("fs.read", where)])) })`
+    import(${JSON.stringify(INSIDE)}).then(({ dropProgramAccess }) => { dropProgramAccess(); console.log(JSON.stringify([before, ${has}, process.permission.has("fs.read", where)])) })`
   const { stdout, stderr } = spawnSync(process.execPath, [...FLAGS, '-e', probe], { encoding: 'utf8' })
   expect(stderr).toBe('')
   expect(JSON.parse(stdout)).toEqual([true, false, false])

@@ -8,7 +8,7 @@ import type { Submission } from '../../src/grading/intake/submissions.ts'
 import type { Standing } from '../../src/grading/results.ts'
 import { Learners } from '../../src/grading/roster/match-uploads.ts'
 import { Roster } from '../../src/grading/roster/roster.ts'
-import { fromCsv } from '../../src/grading/table.ts'
+import { fromCsv } from '../../src/grading/spreadsheet.ts'
 
 const [FIRST, TIMEOUTS] = ['01-rest/01-first', '04-resilience/01-timeouts']
 

@@ -6,7 +6,7 @@ import { zipOf } from '../../src/node/archive/zip.ts'
 import type { Class } from '../../src/grading/class.ts'
 import { namingOf } from '../../src/grading/intake/owner.ts'
 import { place } from '../../src/grading/intake/placement.ts'
-import { askedOf, recogniser } from '../../src/grading/intake/resemblance.ts'
+import { filesToEdit, recogniser } from '../../src/grading/intake/resemblance.ts'
 import { outcomesOf } from '../../src/grading/standings.ts'
 import { loadLessons } from '../../src/course/lesson/load.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
@@ -249,7 +249,7 @@ describe('[GR2] in the lessons of our course', async () => {
 
   it("a solution's file that is submitted alone is never taken for another file", () => {
     for (const { lesson } of all) {
-      for (const file of askedOf(lesson)) {
+      for (const file of filesToEdit(lesson)) {
         const name = path.posix.basename(file)
         const placed = place({ [name]: lesson.solution[file]! }, lesson)
         expect.soft(placed, `${lesson.id}: ${file}`).toEqual(new Map([[file, name]]))

@@ -9,7 +9,7 @@ import { NO_POLICY, type LessonPolicy } from '../../src/grading/grading-yaml.ts'
 import { listingsOf } from '../../src/grading/report/code.ts'
 import { reportPages } from '../../src/grading/report/pages.ts'
 import { commonMistakes, type Results, type Standing } from '../../src/grading/results.ts'
-import { escaped, resultsCsv, resultsJunit } from '../../src/grading/tables.ts'
+import { escaped, resultsCsv, resultsJunit } from '../../src/grading/result-formats.ts'
 import { HOSTILE } from '../../tools/grading/hostile.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 

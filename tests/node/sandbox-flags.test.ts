@@ -27,6 +27,6 @@ it.each(['24.16.0', '26.2.0'])(
     const jspi = '--experimental-wasm-jspi'
     expect(flags.includes(jspi)).toBe(version.startsWith('24.'))
     const others = flags.filter((flag) => flag !== jspi)
-    expect(output(others, 'enter-sandbox.ts', 'loaded.giveUpProgram(); console.log("started")')).toBe('started\n')
+    expect(output(others, 'enter-sandbox.ts', 'loaded.dropProgramAccess(); console.log("started")')).toBe('started\n')
   },
 )

@@ -9,7 +9,7 @@ import { restoreBackup } from '../../src/school/backup/restore.ts'
 import { tablesOf } from '../../src/school/backup/schema.ts'
 import { writeBackup } from '../../src/school/backup/write.ts'
 import { migrate } from '../../src/school/database/migrate.ts'
-import { openDatabase, type DatabasePlace } from '../../src/school/database/open.ts'
+import { openDatabase, type DatabaseLocation } from '../../src/school/database/open.ts'
 import type { Db } from '../../src/school/database/tables.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { openQueue } from '../../src/school/queue.ts'
@@ -51,7 +51,10 @@ async function contentsOf(db: Db): Promise<Record<string, string[]>> {
   return { ...all, jobs: await read(sql`select name, data, priority, group_id from pgboss.job`) }
 }
 
-async function inEmpty(place: DatabasePlace, use: (db: Db, restore: (name: string) => Promise<void>) => Promise<void>) {
+async function inEmpty(
+  place: DatabaseLocation,
+  use: (db: Db, restore: (name: string) => Promise<void>) => Promise<void>,
+) {
   const database = await openDatabase(place, test.school.log)
   const queue = await openQueue(database, test.school.log)
   try {

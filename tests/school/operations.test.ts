@@ -12,7 +12,7 @@ import { claimCourse, courseDigest, isServed } from '../../src/school/ops/served
 import { readSchoolCourse } from '../../src/school/school.ts'
 import { listen, type ServerOptions } from '../../src/school/server.ts'
 import { startGrading } from '../../src/school/submissions/grading.ts'
-import { rescueStranded } from '../../src/school/submissions/stranded.ts'
+import { requeueOrphans } from '../../src/school/submissions/orphans.ts'
 import type { Files } from '../../src/contract/files.ts'
 import type { LessonStanding, Submission } from '../../src/contract/school.ts'
 import { folder } from '../cli/faultline.ts'
@@ -69,8 +69,8 @@ it('[SC58] grades a submission whose job is lost, and returns one whose job is e
   const [lost, exhausted, waiting] = [await handIn(), await handIn(), await handIn()]
   await sql`delete from pgboss.job where data->>'submission' = ${lost.id}`.execute(db)
   await sql`update pgboss.job set state = 'failed' where data->>'submission' = ${exhausted.id}`.execute(db)
-  await rescueStranded(test.school)
-  await rescueStranded(test.school)
+  await requeueOrphans(test.school)
+  await requeueOrphans(test.school)
   for (const { id } of [lost, waiting])
     expect(await queue.boss.findJobs('grade', { data: { submission: id } })).toHaveLength(1)
   expect(await exhausted.result()).toMatchObject({

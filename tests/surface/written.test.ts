@@ -1,7 +1,7 @@
 import { openDB } from 'idb'
 import { beforeAll, it, vi } from 'vitest'
 import type { Results } from '../../src/grading/results.ts'
-import { resultsCsv, resultsJson } from '../../src/grading/tables.ts'
+import { resultsCsv, resultsJson } from '../../src/grading/result-formats.ts'
 import { textOfSetting } from '../../src/node/packages/index-setting.ts'
 import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import type { Lesson, LessonCard } from '../../src/contract/lesson.ts'
@@ -33,7 +33,7 @@ let types: Record<string, Shape>
 beforeAll(() => {
   types = shapesOfTypes({
     tables: ['src/page/stores/persist/database.ts', 'Tables'],
-    grades: ['src/grading/tables.ts', 'all'],
+    grades: ['src/grading/result-formats.ts', 'all'],
     attempt: ['src/grading/best-attempt.ts', 'GradedAttempt'],
     downloaded: ['src/lab/packages/site.ts', 'Downloaded'],
     lab: ['src/contract/lab.ts', 'Lab'],

@@ -10,7 +10,7 @@ export const ENTRIES = {
   child: 'src/node/sandbox/engine.ts',
   guest: 'src/node/sandbox/guest.ts',
   search: 'src/cli/search/serve.ts',
-  similar: 'src/grading/similar-worker.ts',
+  similar: 'src/grading/similarity-worker.ts',
   world: 'src/course/lesson/world-kit.ts',
 }
 

@@ -2,7 +2,7 @@ import { pino } from 'pino'
 import { signIn } from '../../src/school/accounts/sessions.ts'
 import { enrol } from '../../src/school/classes/invitations.ts'
 import { migrate } from '../../src/school/database/migrate.ts'
-import { openDatabase, type DatabasePlace } from '../../src/school/database/open.ts'
+import { openDatabase, type DatabaseLocation } from '../../src/school/database/open.ts'
 
 export interface MadeUpClass {
   id: string
@@ -11,7 +11,7 @@ export interface MadeUpClass {
 }
 
 /** Writes a class of learners who are signed in straight into a database, because they have no passkeys. */
-export async function addClass(place: DatabasePlace, size: number): Promise<MadeUpClass> {
+export async function addClass(place: DatabaseLocation, size: number): Promise<MadeUpClass> {
   const database = await openDatabase(place, pino({ level: 'error' }))
   try {
     await migrate(database.db)

@@ -9,7 +9,7 @@ import type { CourseText } from '../../src/course/lesson/course-text.ts'
 import { servedFiles } from '../../src/course/lesson/earlier-editions.ts'
 import type { LessonOnDisk } from '../../src/course/lesson/load.ts'
 import { cardOf, jsonModule, lessonModule } from '../../src/course/lesson/page-modules.ts'
-import { withLook } from '../../src/publish/site/branding.ts'
+import { withBranding } from '../../src/publish/site/branding.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { own } from './own.ts'
 
@@ -75,7 +75,7 @@ export function lessons(root = ROOT): Plugin {
         )
       return lessonModule(found, await text())
     },
-    transformIndexHtml: async (page) => withLook(page, await about()),
+    transformIndexHtml: async (page) => withBranding(page, await about()),
     configureServer(server) {
       server.watcher.add(watched)
       const changed = (file: string): void => {

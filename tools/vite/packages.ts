@@ -61,10 +61,10 @@ export function projectPackages(): Plugin {
     resolveId: (id) => (id === EXTRAS ? `\0${EXTRAS}` : null),
     async load(id) {
       if (id !== `\0${EXTRAS}`) return null
-      const { packagesHere } = await own<typeof import('../../src/node/packages/preinstalled.ts')>(
+      const { preinstalledPackages } = await own<typeof import('../../src/node/packages/preinstalled.ts')>(
         'src/node/packages/preinstalled.ts',
       )
-      const extras = [...(await packagesHere()).values()].map(({ name, requires }) => [name, requires])
+      const extras = [...(await preinstalledPackages()).values()].map(({ name, requires }) => [name, requires])
       return `export default ${JSON.stringify(Object.fromEntries(extras))}`
     },
     configureServer(server) {

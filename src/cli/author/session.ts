@@ -7,7 +7,7 @@ import type { RunChecks } from '../../authoring/run-checks.ts'
 import type { SandboxPool } from '../../node/sandbox/pool.ts'
 import { problemText } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { LessonPlace } from '../../node/find-lessons.ts'
+import type { LessonLocation } from '../../node/find-lessons.ts'
 import { siteCourse, type SiteCourse } from '../../publish/site/course.ts'
 import { CheckMemory } from './check-cache.ts'
 import { withReport, withVariant, type AuthorState } from './state.ts'
@@ -35,7 +35,7 @@ export class AuthorSession {
   /** The course as the page shows it. A lesson with mistakes keeps its last valid version. */
   course: SiteCourse | null = null
 
-  constructor({ folder, chosenBy }: LessonPlace, pool: SandboxPool, tell: (state: AuthorState) => void) {
+  constructor({ folder, chosenBy }: LessonLocation, pool: SandboxPool, tell: (state: AuthorState) => void) {
     this.#dir = folder
     this.#chosenBy = chosenBy
     this.#pool = pool

@@ -4,7 +4,7 @@ import { UsageError } from '../../contract/usage-error.ts'
 import { restoreBackup } from '../../school/backup/restore.ts'
 import { writeBackup } from '../../school/backup/write.ts'
 import type { Database } from '../../school/database/database.ts'
-import { openDatabase, type DatabasePlace } from '../../school/database/open.ts'
+import { openDatabase, type DatabaseLocation } from '../../school/database/open.ts'
 import { databaseUrl, embeddedIn, lockDataFolder } from '../../school/ops/data-folder.ts'
 import { createLog } from '../../school/ops/log.ts'
 import { openQueue } from '../../school/queue.ts'
@@ -37,7 +37,7 @@ export async function restoreCommand(file: string, { data }: BackupCommand): Pro
   return OK
 }
 
-function placeOf(data: string | undefined): DatabasePlace {
+function placeOf(data: string | undefined): DatabaseLocation {
   const url = databaseUrl()
   if (url !== undefined && data === undefined) return { url }
   if (url === undefined && data !== undefined) return { folder: embeddedIn(data) }

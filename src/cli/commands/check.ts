@@ -14,7 +14,7 @@ import { resultCache, trimCache } from '../../node/authoring/result-cache.ts'
 import { SandboxPool } from '../../node/sandbox/pool.ts'
 import { BROKEN, FAILED, OK, problemText } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { LessonPlace } from '../../node/find-lessons.ts'
+import type { LessonLocation } from '../../node/find-lessons.ts'
 import { dim, mark, say, sayJson, seconds, strong } from '../output/print.ts'
 import { indent, plain } from '../../lib/terminal-text.ts'
 import { CACHE } from '../../node/system/paths.ts'
@@ -72,7 +72,7 @@ const isBroken = (report: LessonReport): boolean =>
 type InTurn = (print: () => void) => void
 
 /** Each sandbox has a lesson of its own, and one more lesson waits for the first sandbox that is free. */
-async function checkAll(places: LessonPlace[], options: CheckCommand, pool: SandboxPool): Promise<LessonReport[]> {
+async function checkAll(places: LessonLocation[], options: CheckCommand, pool: SandboxPool): Promise<LessonReport[]> {
   let reports = Promise.resolve<LessonReport[]>([])
   const unfinished = new Set<Promise<LessonReport>>()
   for (const place of places) {
@@ -96,7 +96,7 @@ async function checkAll(places: LessonPlace[], options: CheckCommand, pool: Sand
 }
 
 async function checkOne(
-  place: LessonPlace,
+  place: LessonLocation,
   asked: CheckCommand,
   pool: SandboxPool,
   inTurn: InTurn,

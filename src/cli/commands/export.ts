@@ -11,9 +11,9 @@ import { composeFileIn } from '../../lab/compose/compose-files.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { meansLesson, problemsUnder, runnableLesson } from '../../node/find-lessons.ts'
+import { isLessonName, problemsUnder, runnableLesson } from '../../node/find-lessons.ts'
 import { LESSON_DECIDES, projectIn, readFolder, withCluster } from '../../node/read-folder.ts'
-import { readKit } from '../../node/kit.ts'
+import { readKit } from '../../node/python-sources.ts'
 import { say, sayJson } from '../output/print.ts'
 
 export interface ExportCommand {
@@ -43,7 +43,7 @@ export async function exportCommand(from: string, options: ExportCommand): Promi
 }
 
 export async function readExported(from: string, solution: boolean, cluster?: boolean): Promise<Exported> {
-  if (!meansLesson(from)) {
+  if (!isLessonName(from)) {
     if (solution) throw new UsageError(`--solution: ${from} is a project; only a lesson has a solution.`)
     const { files, checks, lab } = projectIn(from, withCluster(from, (await readFolder(from)).files, cluster))
     if (!lab.cluster && composeFileIn(files) === null && templateIn(files, 'root') !== null)

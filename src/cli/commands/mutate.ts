@@ -9,7 +9,7 @@ import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
 import { OK } from '../../node/errors.ts'
 import { runnableLesson } from '../../node/find-lessons.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
-import { readMutator } from '../../node/kit.ts'
+import { readMutator } from '../../node/python-sources.ts'
 import { SandboxPool } from '../../node/sandbox/pool.ts'
 import { dim, say, sayJson } from '../output/print.ts'
 

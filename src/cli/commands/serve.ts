@@ -16,7 +16,7 @@ import { openSchool, readSchoolCourse, type School } from '../../school/school.t
 import { listen } from '../../school/server.ts'
 import { buildSchoolSite } from '../../school/site.ts'
 import { startGrading } from '../../school/submissions/grading.ts'
-import { rescueStranded } from '../../school/submissions/stranded.ts'
+import { requeueOrphans } from '../../school/submissions/orphans.ts'
 
 export interface WorkerCommand {
   withheld?: string
@@ -58,8 +58,8 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
     await backUpDaily(school, backups)
     running.defer(repeat(10 * MINUTE, log, 'the backup', () => backUpDaily(school, backups)))
   }
-  await rescueStranded(school)
-  running.defer(repeat(MINUTE, log, 'the search for stranded submissions', () => rescueStranded(school)))
+  await requeueOrphans(school)
+  running.defer(repeat(MINUTE, log, 'the search for stranded submissions', () => requeueOrphans(school)))
   // A candidate may never come back to a sitting.
   running.defer(repeat(MINUTE / 4, log, 'ending overdue sittings', () => settleAll(school)))
 

@@ -20,7 +20,7 @@ import { LESSON_DECIDES, projectIn, withCluster } from '../../node/read-folder.t
 import { readSubmission } from '../../grading/intake/read-submission.ts'
 import { runnableLesson } from '../../node/find-lessons.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
-import { withPackagesSaid } from '../../node/packages/provide.ts'
+import { withPackagesOrWarn } from '../../node/packages/provide.ts'
 import { bad, dim, mark, say, sayJson, strong } from '../output/print.ts'
 import { indent, plain } from '../../lib/terminal-text.ts'
 import { runRequest } from '../../runtime/run-request.ts'
@@ -112,7 +112,7 @@ async function readTested(
   if (lesson === undefined) {
     const { lab, files, checks } = projectIn(dir, withCluster(dir, all, cluster))
     return {
-      lab: await withPackagesSaid(dir.endsWith('.zip') ? null : dir, files, lab, 'project'),
+      lab: await withPackagesOrWarn(dir.endsWith('.zip') ? null : dir, files, lab, 'project'),
       files,
       checks: ownChecks(dir, checksFrom(dir, { files, checks }, folder)),
     }
@@ -125,7 +125,7 @@ async function readTested(
     process.stderr.write(
       `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(plain).join(', ')}\n`,
     )
-  return { lab: await withPackagesSaid(lesson.folder, files, gradedLab(given, lab, readLab(own).lab)), files, checks }
+  return { lab: await withPackagesOrWarn(lesson.folder, files, gradedLab(given, lab, readLab(own).lab)), files, checks }
 }
 
 function ownChecks(dir: string, files: Files): Checks {

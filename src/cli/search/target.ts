@@ -2,9 +2,9 @@ import type { Lesson } from '../../contract/lesson.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { meansLesson, runnableLesson } from '../../node/find-lessons.ts'
+import { isLessonName, runnableLesson } from '../../node/find-lessons.ts'
 import { LESSON_DECIDES, readProject, type Project } from '../../node/read-folder.ts'
-import { withPackagesSaid } from '../../node/packages/provide.ts'
+import { withPackagesOrWarn } from '../../node/packages/provide.ts'
 
 export interface Target extends Project {
   /** The lesson whose solution is searched; null for a project. */
@@ -13,11 +13,11 @@ export interface Target extends Project {
 
 /** Reads a project's folder, or the solution of a lesson's folder. */
 export async function readTarget(dir: string, cluster?: boolean): Promise<Target> {
-  if (!meansLesson(dir)) return { ...(await readProject(dir, { cluster })), lesson: null }
+  if (!isLessonName(dir)) return { ...(await readProject(dir, { cluster })), lesson: null }
   if (cluster) throw new UsageError(LESSON_DECIDES)
   const { lesson, folder } = await runnableLesson(dir)
   const files = overlay(lesson.start, lesson.solution)
   const read = readLab(files)
   if (!read.lab) throw new UsageError(`the solution of ${dir} has no lab that can run:`, read.problems)
-  return { files, checks: lesson.checks, lab: await withPackagesSaid(folder, files, read.lab), lesson }
+  return { files, checks: lesson.checks, lab: await withPackagesOrWarn(folder, files, read.lab), lesson }
 }

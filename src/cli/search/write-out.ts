@@ -8,7 +8,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 import type { Schedule } from '../../checks/explore/schedule.ts'
 import { Log } from '../../kernel/log.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { readLock } from '../../node/kit.ts'
+import { readLock } from '../../node/python-sources.ts'
 import type { Target } from './target.ts'
 
 /** A schedule with its file name, and the event that shows what it breaks, if known. */

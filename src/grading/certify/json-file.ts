@@ -34,7 +34,7 @@ export async function readJson<T>(file: string, schema: z.ZodType<T>, wayOut: st
 export const jsonText = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
 
 /** Writes the whole file or nothing: a truncated register would lose what was issued. */
-export async function writeWhole(file: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
+export async function writeAtomically(file: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
   await mkdir(path.dirname(file), { recursive: true })
   await writeFile(`${file}.tmp`, content, { mode })
   await rename(`${file}.tmp`, file)

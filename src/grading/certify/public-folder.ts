@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises'
 import path from 'node:path'
 import { encryptBadge, numberOf, publishedPath } from '../../course/certify/certificate-number.ts'
-import { jsonText, writeWhole } from './json-file.ts'
+import { jsonText, writeAtomically } from './json-file.ts'
 import { verifierPage, type PublicIssuer } from './verifier-page.ts'
 
 /** Writes everything that an issuer puts on the web. `tokens`: the badges that can be looked up by their numbers. */
@@ -15,7 +15,8 @@ export async function writePublicFolder(
     trusted,
     branding: { logo },
   } = issuer
-  const write = (name: string, content: string | Uint8Array): Promise<void> => writeWhole(path.join(dir, name), content)
+  const write = (name: string, content: string | Uint8Array): Promise<void> =>
+    writeAtomically(path.join(dir, name), content)
   // Other verifiers fetch a badge's key from its `kid`, or from the key set. A revoked key must be in neither.
   const keys = []
   for (const [i, { kid, jwk, revoked }] of trusted.keys.entries()) {

@@ -1,5 +1,5 @@
 import type { Layout } from '../roster/layout.ts'
-import { numberIn, textIn, type Table } from '../table.ts'
+import { numberIn, textIn, type Table } from '../spreadsheet.ts'
 
 /** What the gradebook needs to know of a lesson. `column` and `outOf` are the instructor's. */
 export interface Assignment {

@@ -4,7 +4,7 @@ import { someOf } from '../intake/unused.ts'
 import type { Results } from '../results.ts'
 import { layoutOf, participantNumber } from '../roster/layout.ts'
 import type { Learner } from '../roster/match-uploads.ts'
-import { numberIn, textIn, type Table } from '../table.ts'
+import { numberIn, textIn, type Table } from '../spreadsheet.ts'
 import { columnFor, isExcused, worksheetColumn, type Assignment, type Column } from './columns.ts'
 
 export interface Filled {

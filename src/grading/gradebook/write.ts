@@ -1,7 +1,7 @@
 import { unzipSync } from 'fflate'
 import { zipOf } from '../../node/archive/zip.ts'
 import { csvIn, type Cell } from '../csv.ts'
-import type { Table } from '../table.ts'
+import type { Table } from '../spreadsheet.ts'
 
 export const GRADEBOOK_FILES = ['gradebook.csv', 'gradebook.xlsx'] as const
 

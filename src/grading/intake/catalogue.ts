@@ -3,7 +3,7 @@ import type { Files } from '../../contract/files.ts'
 import type { Bundle } from './bundles.ts'
 import { LessonNames } from './lesson-names.ts'
 import { stemOf } from './owner.ts'
-import { askedOf, recogniser, type LessonFiles } from './resemblance.ts'
+import { filesToEdit, recogniser, type LessonFiles } from './resemblance.ts'
 import { someOf } from './unused.ts'
 
 /** The lessons of a course, for finding out which one a submission is for. */
@@ -56,6 +56,6 @@ export class Catalogue {
   expectedFiles(id: string): string {
     const lesson = this.graded.get(id)
     if (!lesson) return 'the files of a lesson'
-    return lesson.sitting ? 'the file that "Save the sitting" makes' : someOf(askedOf(lesson))
+    return lesson.sitting ? 'the file that "Save the sitting" makes' : someOf(filesToEdit(lesson))
   }
 }

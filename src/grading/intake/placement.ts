@@ -5,7 +5,7 @@ import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
 import { withoutCopyMark } from './lesson-names.ts'
-import { askedOf, commonLines, isSameText, linesOf, type LessonFiles } from './resemblance.ts'
+import { filesToEdit, commonLines, isSameText, linesOf, type LessonFiles } from './resemblance.ts'
 import { isDocument, someOf } from './unused.ts'
 
 /** Where a submission's files go in the lesson's project: each project path with the submitted path. */
@@ -21,7 +21,7 @@ const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') +
 
 /** [GR2] Finds the lesson's project in submitted files, wherever it lies and however little of it there is. */
 export function place(files: Files, lesson: LessonFiles): Placement | Misfit {
-  const [names, asked] = [Object.keys(files), askedOf(lesson)]
+  const [names, asked] = [Object.keys(files), filesToEdit(lesson)]
   const rearranged = rearrangedRoots(files, lesson)
   const roots = outermost([...rearranged, ...names.flatMap((name) => asked.flatMap((file) => rootOf(name, file)))])
   if (roots.length > 1) return ambiguous(`it holds ${roots.length} copies of the project (${someOf(roots)})`)
@@ -90,7 +90,7 @@ function outermost(folders: readonly string[]): string[] {
 function rearrangedRoots(files: Files, lesson: LessonFiles): string[] {
   const names = Object.keys(files)
   const given = readLab(overlay(lesson.start, lesson.solution)).lab?.services ?? []
-  const asked = askedOf(lesson)
+  const asked = filesToEdit(lesson)
   return outermost(names.filter((name) => isLabFile(posix.basename(name), files[name])).map(folderOf))
     .slice(0, 10)
     .filter((root) => {
@@ -157,7 +157,7 @@ function targetByName(name: string, files: Files, lesson: LessonFiles): string |
 /** Chooses among the lesson's files by content. Many services have a main.py. */
 function closest(name: string, candidates: readonly string[], files: Files, lesson: LessonFiles): string | undefined {
   if (candidates.length <= 1) return candidates[0]
-  const [lines, asked] = [linesOf(files[name]), askedOf(lesson)]
+  const [lines, asked] = [linesOf(files[name]), filesToEdit(lesson)]
   const all = candidates.map((file) => ({ file, own: linesOf(lesson.start[file], lesson.solution[file]) }))
   const scored = all
     .map(({ file, own }) => {

@@ -5,7 +5,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 export type LessonFiles = Pick<Lesson, 'id' | 'title' | 'start' | 'solution' | 'checks' | 'sitting' | 'milestone'>
 
 /** The files that a lesson asks learners to change. Without a solution, that is all of them. */
-export const askedOf = ({ start, solution }: LessonFiles): string[] =>
+export const filesToEdit = ({ start, solution }: LessonFiles): string[] =>
   Object.keys(Object.keys(solution).length > 0 ? solution : start)
 
 /** Text as an editor shows it: without a byte order mark, and with one kind of line ending. */
@@ -42,7 +42,7 @@ export function recogniser(lessons: readonly LessonFiles[]): (files: Files) => s
   const marks = lessons.map((lesson) => ({
     id: lesson.id,
     sets: [
-      unique(askedOf(lesson).map((file) => textOf(lesson.start, file))),
+      unique(filesToEdit(lesson).map((file) => textOf(lesson.start, file))),
       unique(Object.values(lesson.start)),
       unique(Object.values(lesson.checks)),
     ],

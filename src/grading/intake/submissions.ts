@@ -2,7 +2,7 @@ import path from 'node:path'
 import { bundlesOf } from './bundles.ts'
 import type { Catalogue } from './catalogue.ts'
 import { labelOf, stemOf } from './owner.ts'
-import { askedOf } from './resemblance.ts'
+import { filesToEdit } from './resemblance.ts'
 import { sortBundle, type Found, type Rejected } from './sorting.ts'
 import { NOT_IN_PROJECT, someOf, type Unused } from './unused.ts'
 import { findUploads, type Search, type Upload } from './uploads.ts'
@@ -71,7 +71,7 @@ function usualLesson(submissions: readonly Submission[]): string | undefined {
 
 /** Whether each of these attempts at a lesson lacks a file that the lesson asks for and another of them has. */
 function areFragments(attempts: readonly Found[], { graded }: Catalogue): boolean {
-  const asked = askedOf(graded.get(attempts[0]!.lesson)!).filter((file) =>
+  const asked = filesToEdit(graded.get(attempts[0]!.lesson)!).filter((file) =>
     attempts.some(({ sources }) => sources.has(file)),
   )
   return attempts.every(({ sources }) => asked.some((file) => !sources.has(file)))

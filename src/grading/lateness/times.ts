@@ -6,7 +6,7 @@ import type { Owner } from '../intake/owner.ts'
 import { someOf } from '../intake/unused.ts'
 import { layoutOf, participantNumber } from '../roster/layout.ts'
 import type { Learner, Learners } from '../roster/match-uploads.ts'
-import { textIn, type Table } from '../table.ts'
+import { textIn, type Table } from '../spreadsheet.ts'
 import { orderOf, readTime, type WrittenTime } from './dates.ts'
 
 /** What a table says about one submission. */

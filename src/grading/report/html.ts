@@ -1,7 +1,7 @@
 import { parseHex, toHex } from '../../course/lesson/colour.ts'
 import { accentIn } from '../../course/lesson/palette.ts'
 import { escapeBidi } from '../../lib/escape-bidi.ts'
-import { escaped } from '../tables.ts'
+import { escaped } from '../result-formats.ts'
 import { STYLE } from './style.ts'
 
 /** Markup that is safe as it is. Only `html` makes it, so any other text is escaped on its way into a page. */

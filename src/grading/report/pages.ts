@@ -1,4 +1,4 @@
-import type { Similar } from '../similar.ts'
+import type { Similar } from '../similarity.ts'
 import { classPage } from './class.ts'
 import { codeOf, shapeOf } from './code.ts'
 import { html, page } from './html.ts'

@@ -1,5 +1,5 @@
 import type { Row } from '../csv.ts'
-import { textIn, type Table } from '../table.ts'
+import { textIn, type Table } from '../spreadsheet.ts'
 
 /** Which platform has exported a table, and which of its columns say who a row is about. */
 export interface Layout {

@@ -1,6 +1,6 @@
 import type { Row } from '../csv.ts'
 import { labelOf, type Owner } from '../intake/owner.ts'
-import { textIn, type Table } from '../table.ts'
+import { textIn, type Table } from '../spreadsheet.ts'
 import { layoutOf, participantNumber, type Layout } from './layout.ts'
 import { lookUp, nameKey, type Named } from './match-names.ts'
 

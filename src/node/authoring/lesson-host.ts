@@ -3,11 +3,11 @@ import path from 'node:path'
 import type { LessonFiles, LessonHost } from '../../authoring/lesson-host.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { loadLesson, readFiles } from '../../course/lesson/load.ts'
-import type { LessonPlace } from '../find-lessons.ts'
-import { withPackagesSaid } from '../packages/provide.ts'
+import type { LessonLocation } from '../find-lessons.ts'
+import { withPackagesOrWarn } from '../packages/provide.ts'
 import type { SandboxPool } from '../sandbox/pool.ts'
 
-const lessonFilesOnDisk = ({ folder, chosenBy }: LessonPlace): LessonFiles => ({
+const lessonFilesOnDisk = ({ folder, chosenBy }: LessonLocation): LessonFiles => ({
   pathOf: (file) => path.join(folder, file),
   read: (file) => fs.readFile(file, 'utf8'),
   readAll: () => readFiles(folder, []),
@@ -20,10 +20,10 @@ const lessonFilesOnDisk = ({ folder, chosenBy }: LessonPlace): LessonFiles => ({
   load: () => loadLesson(folder, chosenBy),
 })
 
-export const lessonHostOnDisk = (place: LessonPlace, world: OutsideWorld | null, pool: SandboxPool): LessonHost => ({
+export const lessonHostOnDisk = (place: LessonLocation, world: OutsideWorld | null, pool: SandboxPool): LessonHost => ({
   ...lessonFilesOnDisk(place),
   id: path.resolve(place.folder),
   world,
-  withPackages: (files, lab) => withPackagesSaid(place.folder, files, lab),
+  withPackages: (files, lab) => withPackagesOrWarn(place.folder, files, lab),
   inSandbox: (task) => pool.run(task, place.folder),
 })

@@ -5,7 +5,7 @@ import { overlay } from '../../course/lesson/overlay.ts'
 import type { ServedPackage } from '../../lab/packages/site.ts'
 import { metadataIn } from '../../lab/packages/wheel.ts'
 import { sha256 } from '../system/files.ts'
-import { withPackagesSaid } from './provide.ts'
+import { withPackagesOrWarn } from './provide.ts'
 
 /**
  * Returns the Python packages that a course's lessons need in addition to the sandbox's: those of each starter and
@@ -18,7 +18,7 @@ export async function packagesOfCourse(
   for (const { lesson, folder } of lessons) {
     for (const files of [lesson.start, overlay(lesson.start, lesson.solution)]) {
       const { lab } = readLab(files)
-      if (lab) Object.assign(packages, (await withPackagesSaid(folder, files, lab)).packages)
+      if (lab) Object.assign(packages, (await withPackagesOrWarn(folder, files, lab)).packages)
     }
   }
   const list = Object.entries(packages).map(([key, archive]) => ({

@@ -14,7 +14,7 @@ const METADATA = /\.dist-info\/METADATA$/
  * Returns the packages that every service has, by name. Their requirements matter if a project asks for one of them
  * with an extra.
  */
-export async function packagesHere(): Promise<ReadonlyMap<string, Distribution>> {
+export async function preinstalledPackages(): Promise<ReadonlyMap<string, Distribution>> {
   const { packages } = JSON.parse(await readFile(path.join(IMAGE, 'manifest.json'), 'utf8')) as ImageManifest
   let described: ReadonlyMap<string, Distribution> | null = null
   const own = packages.map(({ name, version }) => ({

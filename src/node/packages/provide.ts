@@ -10,7 +10,7 @@ import { warnOnce } from '../warnings.ts'
 import { PACKAGES } from '../sandbox/places.ts'
 import { IndexSource } from './index-source.ts'
 import { ProjectLock } from './lock.ts'
-import { packagesHere } from './preinstalled.ts'
+import { preinstalledPackages } from './preinstalled.ts'
 import { PackageStore, type Stored } from './store.ts'
 
 let sandbox: Promise<ReadonlyMap<string, Distribution>> | null = null
@@ -33,7 +33,7 @@ export async function withPackages(dir: string | null, files: Files, lab: Lab, u
 }
 
 /** Does the same for commands that do not show a lab's events. Prints the notes on stderr. */
-export async function withPackagesSaid(
+export async function withPackagesOrWarn(
   dir: string | null,
   files: Files,
   lab: Lab,
@@ -67,7 +67,7 @@ async function provideNow(
   use: PackUse,
 ): Promise<Map<Declared, Provided>> {
   const provided = new Map<Declared, Provided>()
-  const here = await (sandbox ??= packagesHere())
+  const here = await (sandbox ??= preinstalledPackages())
   const lock = await ProjectLock.read(dir)
   const source =
     PACKAGES === null

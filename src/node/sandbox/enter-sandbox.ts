@@ -6,7 +6,7 @@ import { installPlatform, type Platform } from '../../process/virtual-clocks.ts'
 import { MachinePool } from '../../process/pool.ts'
 import { readImage } from '../../process/read-image.ts'
 import { silenceInterpreter } from '../../runtime/engine/silence-console.ts'
-import { collectLessOften } from './garbage-collection.ts'
+import { tuneGarbageCollector } from './garbage-collection.ts'
 import { CAN_DROP } from './permissions.ts'
 import { COMPILED, IMAGE, PROGRAM } from './places.ts'
 
@@ -37,9 +37,9 @@ export async function enterSandbox(
   process.on('disconnect', () => process.exit())
   // The terminal sends these signals to the whole process group, but the command decides when the sandbox ends.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {})
-  collectLessOften()
+  tuneGarbageCollector()
   const inside = await openInterpreters(onColdBoot)
-  giveUpProgram(startsThreads)
+  dropProgramAccess(startsThreads)
   return inside
 }
 
@@ -64,7 +64,7 @@ export async function openInterpreters(
 }
 
 /** All modules have been loaded, except those of future threads. */
-export function giveUpProgram(startsThreads = false): void {
+export function dropProgramAccess(startsThreads = false): void {
   if (!CAN_DROP) return
   if (COMPILED !== null) {
     module.flushCompileCache()

@@ -4,7 +4,7 @@ import type { LoadedLesson } from '../../contract/lesson.ts'
 import { readCourse } from '../../course/lesson/course.ts'
 import { loadLesson } from '../../course/lesson/load.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { LessonPlace } from '../../node/find-lessons.ts'
+import type { LessonLocation } from '../../node/find-lessons.ts'
 import { gradedLessons } from '../../grading/course.ts'
 import { NOTHING_WITHHELD, readWithheld } from '../../grading/grading-yaml.ts'
 import { courseCopy } from './course-copy.ts'
@@ -26,7 +26,7 @@ export interface Contents {
 
 /** Collects what an autograder has to know about a lesson. */
 export async function contentsOf(
-  { folder, chosenBy }: LessonPlace,
+  { folder, chosenBy }: LessonLocation,
   platform: Platform,
   withheldDir?: string,
 ): Promise<Contents> {

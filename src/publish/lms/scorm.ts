@@ -1,4 +1,4 @@
-import { escaped } from '../../grading/tables.ts'
+import { escaped } from '../../grading/result-formats.ts'
 import { launchPage } from './launch.ts'
 import type { Outline, OutlineLesson, OutlinePart } from './outline.ts'
 

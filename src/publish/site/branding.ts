@@ -18,7 +18,7 @@ export function put(page: string, found: RegExp, text: string): string {
 }
 
 /** Returns the page's index.html with the look of a course. Its scripts and styles do not change. */
-export function withLook(page: string, { title, summary, colour }: Look): string {
+export function withBranding(page: string, { title, summary, colour }: Look): string {
   let own = page
   if (title !== undefined) own = put(own, /<title>[^<]*<\/title>/, `<title>${escapeHtml(title)}</title>`)
   if (summary !== undefined)

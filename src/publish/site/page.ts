@@ -5,7 +5,7 @@ import { escapeHtml } from '../../lib/escape-html.ts'
 import { PLATFORM_PAGE } from '../../contract/lms-launcher.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { isolatedPage } from './isolated-page.ts'
-import { put, withLook, type Look } from './branding.ts'
+import { put, withBranding, type Look } from './branding.ts'
 
 /** Reads a file of the page that was built without a course. */
 export type ReadPage = (name: string) => string
@@ -58,7 +58,7 @@ function indexPage(page: string, look: Look, inPage: CourseInPage): string {
     /(?<=<script type="application\/json" id="course">)[^<]*/,
     JSON.stringify(inPage).replaceAll('<', '\\u003c'),
   )
-  return withLook(
+  return withBranding(
     put(withCourse, /(?<=, lessons = )\{\}/, JSON.stringify(inPage.lessons).replaceAll('<', '\\u003c')),
     look,
   )

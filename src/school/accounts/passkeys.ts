@@ -10,7 +10,7 @@ import { decodeClientDataJSON } from '@simplewebauthn/server/helpers'
 import type { Insertable } from 'kysely'
 import { messageOf } from '../../lib/error-message.ts'
 import type { Tables } from '../database/tables.ts'
-import { Refusal, type Call } from '../http/route.ts'
+import { HttpError, type Call } from '../http/route.ts'
 import { MINUTE } from '../limits.ts'
 
 type Context = Pick<Call, 'school' | 'origin'>
@@ -44,13 +44,13 @@ async function redeem(
     ? await db.deleteFrom('challenges').where('challenge', '=', String(challenge)).returningAll().executeTakeFirst()
     : undefined
   if (found === undefined || found.expires_at.getTime() <= now())
-    throw new Refusal(400, 'That took too long. Try again.')
+    throw new HttpError(400, 'That took too long. Try again.')
   return found
 }
 
 const refusing = <T>(verify: () => Promise<T>): Promise<T> =>
   verify().catch((error: unknown) => {
-    throw new Refusal(400, `The passkey was not accepted: ${messageOf(error)}`)
+    throw new HttpError(400, `The passkey was not accepted: ${messageOf(error)}`)
   })
 
 /** Begins to make a passkey for an account, which need not exist yet. */
@@ -79,10 +79,10 @@ export async function verifiedPasskey(
   const { registrationInfo } = await refusing(() =>
     verifyRegistrationResponse({ response, ...expected(context.origin, challenge) }),
   )
-  if (registrationInfo === undefined || user_id === null) throw new Refusal(400, 'The passkey was not accepted.')
+  if (registrationInfo === undefined || user_id === null) throw new HttpError(400, 'The passkey was not accepted.')
   const { id, publicKey, counter } = registrationInfo.credential
   if (await passkeyNamed(context, id))
-    throw new Refusal(409, 'This passkey already belongs to an account. Sign in with it.')
+    throw new HttpError(409, 'This passkey already belongs to an account. Sign in with it.')
   return { id, user_id, public_key: publicKey, counter, created_at: new Date(context.school.now()) }
 }
 
@@ -100,12 +100,12 @@ export async function authenticated(context: Context, response: AuthenticationRe
   const { challenge } = await redeem(context, response)
   const passkey = await passkeyNamed(context, response.id)
   if (passkey === undefined)
-    throw new Refusal(400, 'This school does not know that passkey. Choose another, or use a recovery code.')
+    throw new HttpError(400, 'This school does not know that passkey. Choose another, or use a recovery code.')
   const credential = { id: passkey.id, publicKey: new Uint8Array(passkey.public_key), counter: passkey.counter }
   const { verified, authenticationInfo } = await refusing(() =>
     verifyAuthenticationResponse({ response, credential, ...expected(context.origin, challenge) }),
   )
-  if (!verified) throw new Refusal(400, 'The passkey was not accepted.')
+  if (!verified) throw new HttpError(400, 'The passkey was not accepted.')
   const counter = authenticationInfo.newCounter
   await context.school.db.updateTable('passkeys').set({ counter }).where('id', '=', passkey.id).execute()
   return passkey.user_id

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { Db } from '../database/tables.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import { hashOf } from '../secrets.ts'
 
 const COUNT = 6
@@ -30,6 +30,6 @@ export async function newRecoveryCodes(db: Db, user_id: string, count = COUNT): 
 export async function redeemRecoveryCode(db: Db, typed: string): Promise<string> {
   const used = db.deleteFrom('recovery_codes').where('hash', '=', hashOfCode(typed))
   const found = await used.returning('user_id').executeTakeFirst()
-  if (found === undefined) throw new Refusal(400, 'This is not a recovery code, or it was used already. Try another.')
+  if (found === undefined) throw new HttpError(400, 'This is not a recovery code, or it was used already. Try another.')
   return found.user_id
 }

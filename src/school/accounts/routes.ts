@@ -4,7 +4,7 @@ import * as z from 'zod/mini'
 import type { SignedIn } from '../../contract/school.ts'
 import { accept, codeField, invitationOf } from '../classes/invitations.ts'
 import { nameField } from '../http/fields.ts'
-import { Refusal, route } from '../http/route.ts'
+import { HttpError, route } from '../http/route.ts'
 import { authenticated, authenticationOptions, registrationOptions, verifiedPasskey } from './passkeys.ts'
 import { newRecoveryCodes, redeemRecoveryCode } from './recovery-codes.ts'
 import { accountOf, signIn } from './sessions.ts'
@@ -43,7 +43,7 @@ export const ACCOUNT_ROUTES = [
             .returning('id')
             .executeTakeFirst())
         )
-          throw new Refusal(409, 'You already have an account. Sign in with it.')
+          throw new HttpError(409, 'You already have an account. Sign in with it.')
         await db.insertInto('passkeys').values(passkey).execute()
         await accept(db, body.code, id, now)
         return { ...(await signIn(db, id, now)), recoveryCodes: await newRecoveryCodes(db, id) }
@@ -92,7 +92,7 @@ export const ACCOUNT_ROUTES = [
     body: z.object({ credential: created }),
     async handle(call) {
       const passkey = await verifiedPasskey(call, call.body.credential)
-      if (passkey.user_id !== call.caller.id) throw new Refusal(400, 'This passkey was made for another account.')
+      if (passkey.user_id !== call.caller.id) throw new HttpError(400, 'This passkey was made for another account.')
       await call.school.db.insertInto('passkeys').values(passkey).execute()
     },
   }),

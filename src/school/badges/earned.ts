@@ -46,7 +46,7 @@ export async function resultsOf({ school, inClass, caller }: Call<'member'>): Pr
  * [SC29] Returns the badge that rules out a new one: a valid one for the same achievement, or a revoked one for anything
  * within it. Badges from all classes count, so that joining another class does not undo a revocation.
  */
-export function badgeInTheWay(
+export function conflictingBadge(
   { id, lessons }: Achievement,
   all: readonly Achievement[],
   held: readonly Registered[],

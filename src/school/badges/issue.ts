@@ -6,8 +6,8 @@ import { earnedBy, missingFor } from '../../grading/certify/awards.ts'
 import { shortId } from '../../grading/certify/register.ts'
 import { uuidOf } from '../../node/uuid.ts'
 import type { Db } from '../database/tables.ts'
-import { notFound, Refusal, type Call } from '../http/route.ts'
-import { achievementsAt, badgeInTheWay, resultsOf, TERMS } from './earned.ts'
+import { notFound, HttpError, type Call } from '../http/route.ts'
+import { achievementsAt, conflictingBadge, resultsOf, TERMS } from './earned.ts'
 import { keyOf, profileOf } from './issuer.ts'
 import { badgesOf } from './register.ts'
 
@@ -21,10 +21,10 @@ export async function issueBadge(call: Call<'member'>, wanted: string): Promise<
   const achievement = all.find(({ id }) => shortId(id) === wanted)
   if (achievement === undefined) throw notFound('certificate')
   // An instructor could arrange their own grades.
-  if (inClass.role !== 'learner') throw new Refusal(409, 'Only the learners of a class get its certificates.')
+  if (inClass.role !== 'learner') throw new HttpError(409, 'Only the learners of a class get its certificates.')
   const results = await resultsOf(call)
   const [missing] = missingFor(results, achievement, TERMS.pass, [])
-  if (missing) throw new Refusal(409, `First pass “${missing.title}”: ${missing.reason}.`)
+  if (missing) throw new HttpError(409, `First pass “${missing.title}”: ${missing.reason}.`)
   const earned = earnedBy(results, achievement, TERMS)
   const conditions = `${earned.conditions} The issuer did not check the holder's identity.`
   const [{ sign }, profile] = [await keyOf(call), profileOf(origin)]
@@ -34,11 +34,14 @@ export async function issueBadge(call: Call<'member'>, wanted: string): Promise<
     // One learner's requests take turns here, so that two of them make one badge.
     await db.selectFrom('users').select('id').where('id', '=', caller.id).forUpdate().execute()
     const held = await badgesOf(db, origin, { user_id: caller.id })
-    const earlier = badgeInTheWay(achievement, all, held)
+    const earlier = conflictingBadge(achievement, all, held)
     if (earlier?.revoked === null) return
-    if (earlier) throw new Refusal(409, `Your certificate for “${earlier.title}” was revoked. Ask your instructor.`)
+    if (earlier) throw new HttpError(409, `Your certificate for “${earlier.title}” was revoked. Ask your instructor.`)
     if (held.filter((one) => one.achievement === wanted && one.revoked === null).length >= MOST_WITHDRAWN)
-      throw new Refusal(409, `You have withdrawn this certificate ${MOST_WITHDRAWN} times, so it is not issued again.`)
+      throw new HttpError(
+        409,
+        `You have withdrawn this certificate ${MOST_WITHDRAWN} times, so it is not issued again.`,
+      )
     const [id, date] = [randomUUID(), new Date(school.now())]
     const index = await reserveIndex(db, id)
     const token = await sign(

@@ -5,7 +5,7 @@ import { statusListOf } from '../../course/certify/status-list.ts'
 import { engravingOf } from '../../course/certify/wording.ts'
 import { certificatePage } from '../../grading/certify/certificate.ts'
 import { verifierPage } from '../../grading/certify/verifier-page.ts'
-import { notFound, Refusal, route, type Call } from '../http/route.ts'
+import { notFound, HttpError, route, type Call } from '../http/route.ts'
 import { BRANDING, invalidBadges, KEY_FILE, keyOf, profileOf, PUBLIC_FOLDER, trustedIssuerOf } from './issuer.ts'
 
 type Asked = Call<'anyone'>
@@ -36,7 +36,7 @@ async function publishedAt({ school }: Asked, path: string): Promise<{ token: st
 /** The valid badge whose number is in the path. */
 async function numbered(call: Asked): Promise<string> {
   const { token, revoked } = await publishedAt(call, await publishedPath(parseNumber(call.params['number']!) ?? ''))
-  if (revoked !== null) throw new Refusal(410, `This certificate was revoked: ${revoked}`)
+  if (revoked !== null) throw new HttpError(410, `This certificate was revoked: ${revoked}`)
   return token
 }
 

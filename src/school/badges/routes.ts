@@ -3,7 +3,7 @@ import type { Offer } from '../../contract/school-teach.ts'
 import { missingFor } from '../../grading/certify/awards.ts'
 import { shortId } from '../../grading/certify/register.ts'
 import { idIn, notFound, route, type Call } from '../http/route.ts'
-import { achievementsAt, badgeInTheWay, resultsOf, TERMS } from './earned.ts'
+import { achievementsAt, conflictingBadge, resultsOf, TERMS } from './earned.ts'
 import { issueBadge } from './issue.ts'
 import { PUBLIC_BADGE_ROUTES } from './public-routes.ts'
 import { badgesOf } from './register.ts'
@@ -45,7 +45,7 @@ export const BADGE_ROUTES = [
         title: achievement.name,
         lessons: achievement.lessons.length,
         missing: missingFor(results, achievement, TERMS.pass, []).map(({ title, reason }) => ({ title, reason })),
-        badge: badgeInTheWay(achievement, all, held) ?? null,
+        badge: conflictingBadge(achievement, all, held) ?? null,
       }))
     },
   }),

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import type { Invitation, Role } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import { DAY } from '../limits.ts'
 import type { School } from '../school.ts'
 import { hashOf, newSecret } from '../secrets.ts'
@@ -41,8 +41,8 @@ export async function ownerLink(school: School, origin: string, isForced = false
   return (await invite(school, origin, null, 'owner')).link
 }
 
-const gone = (): Refusal =>
-  new Refusal(410, 'This invitation has expired, was withdrawn or was used already. Ask for a new link.')
+const gone = (): HttpError =>
+  new HttpError(410, 'This invitation has expired, was withdrawn or was used already. Ask for a new link.')
 
 export async function invitationOf(
   db: Db,

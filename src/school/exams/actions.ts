@@ -5,7 +5,7 @@ import { MINUTE, type Plan } from '../../course/sitting/plan.ts'
 import { changesCode, refusalOf } from '../../course/sitting/rules.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { Db } from '../database/tables.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import { advanced, TOLERANCE } from './clock.ts'
 import type { Sitting } from './tables.ts'
 
@@ -26,7 +26,7 @@ export async function actionsOf(db: Db, sitting: Sitting, from = 0): Promise<Tim
 }
 
 /**
- * [SC33] Takes news of a running sitting, and returns the sitting as it is then. If it throws a Refusal, it has written
+ * [SC33] Takes news of a running sitting, and returns the sitting as it is then. If it throws a HttpError, it has written
  * nothing.
  */
 export async function receive(db: Db, sitting: Sitting, plan: Plan, news: News, wall: number): Promise<Sitting> {
@@ -71,7 +71,7 @@ export async function receive(db: Db, sitting: Sitting, plan: Plan, news: News, 
     .executeTakeFirstOrThrow()
 }
 
-const refusal = (why: string): Refusal => new Refusal(422, `The school has refused your last actions: ${why}.`)
+const refusal = (why: string): HttpError => new HttpError(422, `The school has refused your last actions: ${why}.`)
 
 /** How many of the stored actions the page still has, and which ones are new. */
 async function compared(db: Db, sitting: Sitting, { from, commands, now }: News) {
@@ -89,7 +89,7 @@ function checkActions(actions: readonly TimedCommand[], earliest: Ns, latest: Ns
     if (t < (actions[i - 1]?.t ?? earliest)) throw refusal('one is dated before a moment that the sitting had passed')
     if (t > latest) throw refusal('one is dated after the moment that the sitting has reached')
     const why = refusalOf(command, plan)
-    if (why !== '') throw new Refusal(422, `The school has refused your last actions. ${why}`)
+    if (why !== '') throw new HttpError(422, `The school has refused your last actions. ${why}`)
   }
 }
 

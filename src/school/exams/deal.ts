@@ -6,7 +6,7 @@ import { redraw } from '../../course/sitting/redraw.ts'
 import { editionOf } from '../../course/sitting/rules.ts'
 import { plural } from '../../lib/plural.ts'
 import { courseVersion, faultlineVersion } from '../../node/versions.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import type { School, SchoolCourse } from '../school.ts'
 import { policiesOf } from '../submissions/standings.ts'
 import { newClock } from './clock.ts'
@@ -28,7 +28,7 @@ function versionOf(course: SchoolCourse): Promise<string> {
 /** [SC30] Begins a sitting, unless one is running. Returns its id. */
 export async function begin(school: School, who: Pick<Sitting, 'class_id' | 'user_id' | 'lesson'>): Promise<string> {
   const exam = examIn(school, who.lesson)
-  if (exam === undefined) throw new Refusal(422, 'The course has no such exam. Reload the page.')
+  if (exam === undefined) throw new HttpError(422, 'The course has no such exam. Reload the page.')
   const { attempts } = (await policiesOf(school, who.class_id))(who.lesson)
   const versions = {
     faultline: await faultlineVersion(),
@@ -46,7 +46,10 @@ export async function begin(school: School, who: Pick<Sitting, 'class_id' | 'use
     const running = earlier.find(({ ending }) => ending === null)
     if (running) return running.id
     if (earlier.length >= attempts)
-      throw new Refusal(409, `This class allows ${plural(attempts, 'attempt')}. Ask your instructor if you need more.`)
+      throw new HttpError(
+        409,
+        `This class allows ${plural(attempts, 'attempt')}. Ask your instructor if you need more.`,
+      )
     const plan = planOf(exam.lesson, { seed: randomInt(LARGEST_SEED + 1) })
     const now = school.now()
     const added = db.insertInto('sittings').values({

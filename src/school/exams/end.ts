@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { Ending } from '../../contract/school-exams.ts'
 import { SITTING_FILE, type SittingRecord } from '../../contract/sitting.ts'
 import type { Db } from '../database/tables.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { submit } from '../submissions/submit.ts'
 import { actionsOf } from './actions.ts'
@@ -40,7 +40,7 @@ async function submitted(school: School, db: Db, sitting: Sitting): Promise<Sitt
     await submit({ ...school, now: () => sitting.ended_at!.getTime() }, db, work)
   } catch (error) {
     // The candidate has too many submissions waiting. The sitting has ended all the same, and `settle` tries again.
-    if (error instanceof Refusal && error.status === 429) return sitting
+    if (error instanceof HttpError && error.status === 429) return sitting
     throw error
   }
   await db.updateTable('sittings').set({ submission_id: work.id }).where('id', '=', sitting.id).execute()

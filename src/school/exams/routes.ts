@@ -2,7 +2,7 @@ import * as z from 'zod/mini'
 import { deviceSchema, newsSchema, type Dealt, type Receipt } from '../../contract/school-exams.ts'
 import type { Plan } from '../../course/sitting/plan.ts'
 import type { Db } from '../database/tables.ts'
-import { idIn, notFound, Refusal, route, type Call } from '../http/route.ts'
+import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { actionsOf, receive } from './actions.ts'
 import { begin, paperOf, planFor, receiptOf } from './deal.ts'
@@ -11,12 +11,12 @@ import { examsOf, supervised } from './overview.ts'
 import type { Sitting } from './tables.ts'
 
 /**
- * Locks the caller's sitting and acts on it, unless it is over. `act` returns a Refusal instead of throwing it, so that
+ * Locks the caller's sitting and acts on it, unless it is over. `act` returns a HttpError instead of throwing it, so that
  * what it has written is kept.
  */
 async function whileRunning(
   { school, params, inClass, caller }: Call<'member'>,
-  act: (db: Db, sitting: Sitting, plan: Plan) => Promise<Receipt | Refusal>,
+  act: (db: Db, sitting: Sitting, plan: Plan) => Promise<Receipt | HttpError>,
 ): Promise<Receipt> {
   const own = { id: idIn(params['sitting'], 'sitting'), class_id: inClass.id, user_id: caller.id }
   const outcome = await school.db.transaction().execute(async (db) => {
@@ -31,7 +31,7 @@ async function whileRunning(
     const plan = planFor(school, sitting)
     return plan === null ? receiptOf(await end(school, db, sitting, 'outdated'), null) : act(db, sitting, plan)
   })
-  if (outcome instanceof Refusal) throw outcome
+  if (outcome instanceof HttpError) throw outcome
   return outcome
 }
 
@@ -95,12 +95,12 @@ export const EXAM_ROUTES = [
     handle: (call) =>
       whileRunning(call, async (db, sitting, plan) => {
         const { school, body } = call
-        if (body.device !== sitting.device) return new Refusal(409, 'The sitting has moved to another device.')
+        if (body.device !== sitting.device) return new HttpError(409, 'The sitting has moved to another device.')
         try {
           const now = await receive(db, sitting, plan, body, school.now())
           return receiptOf(body.isHandedIn ? await end(school, db, now, 'handed-in') : now, plan)
         } catch (error) {
-          if (!(error instanceof Refusal)) throw error
+          if (!(error instanceof HttpError)) throw error
           await change(db, sitting)
             .set({ refusals: sitting.refusals + 1 })
             .execute()

@@ -8,7 +8,7 @@ import { LIMITS } from '../limits.ts'
 import { HEALTH } from '../ops/routes.ts'
 import type { School } from '../school.ts'
 import { admit } from './access.ts'
-import { notFound, Refusal, type Call, type Route } from './route.ts'
+import { notFound, HttpError, type Call, type Route } from './route.ts'
 
 /** `address`: where the request comes from. */
 interface Environment {
@@ -59,33 +59,33 @@ export function createApp(school: School, origin: string, routes: readonly Route
   }
   app.notFound(() => responseTo(notFound('address')))
   app.onError((err) => {
-    if (err instanceof Refusal) return responseTo(err)
+    if (err instanceof HttpError) return responseTo(err)
     school.log.error({ err }, 'a request failed')
-    return responseTo(new Refusal(500, 'The school had an error. Try again in a moment.'))
+    return responseTo(new HttpError(500, 'The school had an error. Try again in a moment.'))
   })
   return app
 }
 
 async function bodyOf(c: Context, schema: NonNullable<Route['body']>): Promise<unknown> {
   const json: unknown = await c.req.json().catch(() => {
-    throw new Refusal(400, 'The request’s body is not JSON.')
+    throw new HttpError(400, 'The request’s body is not JSON.')
   })
   const { data, error } = schema.safeParse(json)
   if (error === undefined) return data
   const { path, message } = error.issues[0]!
-  throw new Refusal(422, message.endsWith('.') ? message : `${path.join('.') || 'The body'}: ${message}.`)
+  throw new HttpError(422, message.endsWith('.') ? message : `${path.join('.') || 'The body'}: ${message}.`)
 }
 
 function tooMany({ msBeforeNext }: RateLimiterRes): never {
   const seconds = Math.ceil(msBeforeNext / 1000)
-  throw new Refusal(429, `There were too many requests. Try again in ${seconds} s.`, seconds)
+  throw new HttpError(429, `There were too many requests. Try again in ${seconds} s.`, seconds)
 }
 
 function tooLarge(limit: number): never {
-  throw new Refusal(413, `This is too large: the school accepts up to ${limit / 1024} KiB here.`)
+  throw new HttpError(413, `This is too large: the school accepts up to ${limit / 1024} KiB here.`)
 }
 
-const responseTo = ({ status, message, retryAfter }: Refusal): Response =>
+const responseTo = ({ status, message, retryAfter }: HttpError): Response =>
   Response.json({ message } satisfies Refused, {
     status,
     headers: retryAfter === undefined ? {} : { 'retry-after': String(retryAfter) },

@@ -44,7 +44,7 @@ export interface Route<Who extends Access = Access, Body = unknown> {
 export const route = <Who extends Access, Body>(one: Route<Who, Body>): Route => one as unknown as Route
 
 /** Ends a request with an error response. `message` says what happened and what the user can do. */
-export class Refusal extends Error {
+export class HttpError extends Error {
   readonly status: ContentfulStatusCode
   /** In seconds. */
   readonly retryAfter: number | undefined
@@ -61,4 +61,4 @@ export function idIn(text: string | undefined, what: string): string {
   return text!
 }
 
-export const notFound = (what: string): Refusal => new Refusal(404, `There is no such ${what}.`)
+export const notFound = (what: string): HttpError => new HttpError(404, `There is no such ${what}.`)

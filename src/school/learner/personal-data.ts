@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Grade } from '../../grading/grader.ts'
 import type { Db } from '../database/tables.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import { resultShownToLearner } from '../submissions/result.ts'
 
 /** Columns with one of these words in their name would let somebody sign in, or give an exam away. */
@@ -62,7 +62,7 @@ export async function deleteAccount(db: Db, user: string): Promise<void> {
     .forUpdate()
     .execute()
   if (owners.length === 1 && owners[0]!.id === user)
-    throw new Refusal(409, 'You are the school’s only owner, so your account cannot be deleted until it has another.')
+    throw new HttpError(409, 'You are the school’s only owner, so your account cannot be deleted until it has another.')
   // A challenge may precede its account, so it has no foreign key.
   await db.deleteFrom('challenges').where('user_id', '=', user).execute()
   await db.deleteFrom('users').where('id', '=', user).execute()

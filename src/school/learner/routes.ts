@@ -8,7 +8,7 @@ import {
   type WorkKind,
   type WorkKinds,
 } from '../../contract/school-learner.ts'
-import { notFound, Refusal, route, type Call } from '../http/route.ts'
+import { notFound, HttpError, route, type Call } from '../http/route.ts'
 import { shownToLearner } from '../submissions/result.ts'
 import { deleteAccount, personalData } from './personal-data.ts'
 import { changesSince, saveWork } from './saved-work.ts'
@@ -76,7 +76,7 @@ export const LEARNER_ROUTES = [
     async handle({ school, caller, body }) {
       const plain = (name: string): string => name.normalize().replace(/\s+/g, ' ').trim()
       if (plain(body.name) !== plain(caller.name))
-        throw new Refusal(422, `Nothing was deleted. To confirm, type your name exactly: “${caller.name}”.`)
+        throw new HttpError(422, `Nothing was deleted. To confirm, type your name exactly: “${caller.name}”.`)
       await school.db.transaction().execute((db) => deleteAccount(db, caller.id))
     },
   }),

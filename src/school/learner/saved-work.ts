@@ -8,7 +8,7 @@ import {
   type WorkKind,
 } from '../../contract/school-learner.ts'
 import type { Db } from '../database/tables.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
 
 interface Place {
@@ -39,9 +39,9 @@ export async function saveWork({ db, now }: School, place: Place, { follows, val
   if ((await sql`${swap} returning revision`.execute(db)).rows.length > 0) return { revision }
 
   if ((await db.selectNoFrom(fits.as('fits')).executeTakeFirstOrThrow()).fits)
-    throw new Refusal(409, 'Another device has saved this lesson since. Merge its version first.')
+    throw new HttpError(409, 'Another device has saved this lesson since. Merge its version first.')
   const limit = WORK_LIMITS.account / 2 ** 20
-  throw new Refusal(413, `Your account is full: it holds up to ${limit} MiB.`)
+  throw new HttpError(413, `Your account is full: it holds up to ${limit} MiB.`)
 }
 
 /** Returns the work whose revision is not the one that a browser knows. */

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import type { Choice, Chosen } from '../../contract/school-lti.ts'
-import { Refusal, route } from '../http/route.ts'
+import { HttpError, route } from '../http/route.ts'
 import { MINUTE } from '../limits.ts'
 import type { School } from '../school.ts'
 import { hashOf, newSecret } from '../secrets.ts'
@@ -14,7 +14,7 @@ import type { Platform } from './tables.ts'
 /** [SC43] Begins deep linking. It needs no account: the ticket is good only for one response to this request. */
 export async function offerLessons({ db, now, course }: School, platform: Platform, message: Message): Promise<Choice> {
   const settings = message.deep_linking_settings
-  if (roleOf(message.roles) !== 'instructor') throw new Refusal(403, 'Only an instructor can choose lessons.')
+  if (roleOf(message.roles) !== 'instructor') throw new HttpError(403, 'Only an instructor can choose lessons.')
   if (!settings?.accept_types.includes('ltiResourceLink')) throw refusedLaunch('it does not accept links to a tool')
   const returnUrl = settings.deep_link_return_url
   if (!isAtSite(platform, returnUrl)) throw refusedLaunch(`it asks for a response outside ${platform.site}`)
@@ -37,7 +37,7 @@ export const CHOICE_ROUTE = route({
   async handle({ school, origin, body }): Promise<Chosen> {
     const items = body.lessons.map((id) => {
       const lesson = school.course.lessons.get(id)?.lesson
-      if (lesson === undefined) throw new Refusal(422, 'The course has no such lesson.')
+      if (lesson === undefined) throw new HttpError(422, 'The course has no such lesson.')
       const lineItem = { label: lesson.title, scoreMaximum: lesson.points, resourceId: id }
       const link = { type: 'ltiResourceLink', title: lesson.title, url: `${origin}/lti/launch`, custom: { lesson: id } }
       return lesson.points > 0 ? { ...link, lineItem } : link
@@ -49,9 +49,9 @@ export const CHOICE_ROUTE = route({
       .returningAll()
       .executeTakeFirst()
     if (choice === undefined)
-      throw new Refusal(410, 'This page has expired. Close it, and start again in the platform.')
+      throw new HttpError(410, 'This page has expired. Close it, and start again in the platform.')
     const { deployment, returnUrl, isMultiple, data } = choice.request
-    if (!isMultiple && items.length > 1) throw new Refusal(422, 'The platform takes one lesson here. Start again.')
+    if (!isMultiple && items.length > 1) throw new HttpError(422, 'The platform takes one lesson here. Start again.')
     const { client_id, issuer } = await platformOf(school.db, choice.platform_id)
     const jwt = await signed(school, {
       iss: client_id,

@@ -1,10 +1,10 @@
 import * as z from 'zod/mini'
 import type { Launched, Login } from '../../contract/school-lti.ts'
-import { Refusal, route, type Call } from '../http/route.ts'
+import { HttpError, route, type Call } from '../http/route.ts'
 import { MINUTE } from '../limits.ts'
 import { hashOf, newSecret } from '../secrets.ts'
 import { offerLessons } from './deep-linking.ts'
-import { enter } from './enter.ts'
+import { enter } from './sign-in.ts'
 import { refusedLaunch, verified } from './message.ts'
 import { platformOf } from './platforms.ts'
 
@@ -36,7 +36,7 @@ export const LAUNCH_ROUTES = [
         (one) => one.issuer === issuer && (client === null || one.client_id === client),
       )
       if (platform === undefined || other !== undefined)
-        throw new Refusal(
+        throw new HttpError(
           404,
           `This platform is not registered. Give the school’s owner its issuer (${issuer ?? 'none'}) and client ID (${client ?? 'none'}).`,
         )
@@ -94,7 +94,7 @@ export const LAUNCH_ROUTES = [
         .returningAll()
         .executeTakeFirst()
       if (login?.response?.['receipt'] !== hashOf(body.receipt))
-        throw new Refusal(410, 'This sign-in has expired, or began in another tab. Open the activity again.')
+        throw new HttpError(410, 'This sign-in has expired, or began in another tab. Open the activity again.')
       const { id_token, error = 'no reason', error_description = error } = login.response
       if (id_token === undefined) throw refusedLaunch(`it does not say who you are (${error_description})`)
       const platform = await platformOf(school.db, login.platform_id)

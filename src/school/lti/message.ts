@@ -1,7 +1,7 @@
 import { createRemoteJWKSet, jwtVerify } from 'jose'
 import * as z from 'zod/mini'
 import { messageOf } from '../../lib/error-message.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import { ALGORITHM } from './key.ts'
 import type { Platform } from './tables.ts'
 
@@ -38,8 +38,8 @@ export type Message = z.infer<typeof messageSchema>
 /** jose caches each set, follows no redirect, and fetches the set again when a token names an unknown key. */
 const keySets = new Map<string, ReturnType<typeof createRemoteJWKSet>>()
 
-export const refusedLaunch = (why: string): Refusal =>
-  new Refusal(400, `The platform’s message was refused: ${why}. If this happens again, tell the school’s owner.`)
+export const refusedLaunch = (why: string): HttpError =>
+  new HttpError(400, `The platform’s message was refused: ${why}. If this happens again, tell the school’s owner.`)
 
 /** [SC41] Returns the claims of an id_token that the platform has signed for this school and this login. */
 export async function verified(platform: Platform, token: string, nonce: string, now: number): Promise<Message> {

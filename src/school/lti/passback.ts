@@ -1,5 +1,5 @@
 import type { LessonStanding } from '../../contract/school.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import type { Jobs } from '../queue.ts'
 import type { School } from '../school.ts'
 import { standingsOf } from '../submissions/standings.ts'
@@ -34,7 +34,7 @@ export async function sendScore(school: School, { column, user }: Jobs['passback
   try {
     const standings = (await standingsOf(school, score.class_id, user))(user)
     const standing = standings.find(({ lesson }) => lesson === score.lesson)
-    if (standing === undefined) throw new Refusal(404, 'The course no longer has this lesson.')
+    if (standing === undefined) throw new HttpError(404, 'The course no longer has this lesson.')
     const figure = figureOf(standing)
     const sent = figure && `${figure.scoreGiven}/${figure.scoreMaximum}`
     if (sent !== score.sent) {
@@ -53,7 +53,7 @@ export async function sendScore(school: School, { column, user }: Jobs['passback
     await unchanged.set({ state: 'sent', problem: '' }).execute()
   } catch (err) {
     school.log.warn({ err, column, user }, 'a score was not sent')
-    const problem = err instanceof Refusal ? err.message : 'The school had an error. Its log has the details.'
+    const problem = err instanceof HttpError ? err.message : 'The school had an error. Its log has the details.'
     await unchanged.set({ state: isLast ? 'failed' : 'retrying', problem }).execute()
     throw err
   }

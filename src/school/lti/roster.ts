@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import type { RosterChange } from '../../contract/school-lti.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { idField } from './message.ts'
 import { admitMember, roleOf, type Member } from './people.ts'
@@ -27,7 +27,7 @@ async function activeMembers(school: School, platform: Platform, first: string):
   let url: string | undefined = first
   for (let pages = 0; url !== undefined; pages++) {
     if (pages === MOST_PAGES)
-      throw new Refusal(502, `The roster has more than ${MOST_PAGES} pages, which is the limit.`)
+      throw new HttpError(502, `The roster has more than ${MOST_PAGES} pages, which is the limit.`)
     const response = await callService(school, platform, { url, scope: SCOPES.roster, type: TYPE })
     for (const { user_id, roles, name, status } of (await jsonOf(response, pageSchema, 'a roster')).members) {
       const role = roleOf(roles)
@@ -43,7 +43,7 @@ export async function syncRoster(school: School, classId: string): Promise<Roste
   const { db, now } = school
   const course = await db.selectFrom('lti_courses').selectAll().where('class_id', '=', classId).executeTakeFirst()
   if (!course?.platform_id || course.roster_url === null)
-    throw new Refusal(409, 'No platform offers this class’s roster. Allow that there, and open an activity again.')
+    throw new HttpError(409, 'No platform offers this class’s roster. Allow that there, and open an activity again.')
   const ofPlatform = db.selectFrom('members').innerJoin('lti_identities', 'lti_identities.user_id', 'members.user_id')
   const rows = await ofPlatform
     .select('members.user_id')
@@ -51,7 +51,7 @@ export async function syncRoster(school: School, classId: string): Promise<Roste
     .where('realm', '=', course.realm)
     .execute()
   const members = await activeMembers(school, await platformOf(db, course.platform_id), course.roster_url)
-  if (members.length === 0) throw new Refusal(502, 'The platform’s roster is empty, so nothing was changed.')
+  if (members.length === 0) throw new HttpError(502, 'The platform’s roster is empty, so nothing was changed.')
   const [before, after] = [new Set(rows.map(({ user_id }) => user_id)), new Set<string>()]
   for (const member of members)
     after.add(await db.transaction().execute((trx) => admitMember(trx, classId, member, now())))

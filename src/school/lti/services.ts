@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { signed } from './key.ts'
 import type { Platform } from './tables.ts'
@@ -22,17 +22,17 @@ async function call(url: string, init: RequestInit & { headers: Record<string, s
     redirect: 'manual',
     signal: AbortSignal.timeout(TIMEOUT_MS),
   }).catch(() => {
-    throw new Refusal(502, `${host} cannot be reached.`)
+    throw new HttpError(502, `${host} cannot be reached.`)
   })
   if (response.ok) return response
   const text = (await response.text().catch(() => '')).replaceAll(/[\s\p{Cc}]+/gu, ' ').trim()
   const reason = text === '' || text.startsWith('<') ? '.' : `: ${text.slice(0, 200).toWellFormed()}`
-  throw new Refusal(502, `${host} responded with ${response.status}${reason}`)
+  throw new HttpError(502, `${host} responded with ${response.status}${reason}`)
 }
 
 export async function jsonOf<T>(response: Response, schema: z.ZodMiniType<T>, what: string): Promise<T> {
   const { data } = schema.safeParse(await response.json().catch(() => null))
-  if (data === undefined) throw new Refusal(502, `The platform’s response is not ${what}.`)
+  if (data === undefined) throw new HttpError(502, `The platform’s response is not ${what}.`)
   return data
 }
 
@@ -60,7 +60,7 @@ export async function callService(
   { url, scope, type, body }: { url: string; scope: string; type: string; body?: object },
 ): Promise<Response> {
   if (!isAtSite(platform, url))
-    throw new Refusal(
+    throw new HttpError(
       502,
       `The platform names a service at ${URL.parse(url)?.origin ?? 'an invalid address'}, but it is registered as ${platform.site}. The school’s owner can correct that.`,
     )

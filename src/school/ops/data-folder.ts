@@ -3,13 +3,13 @@ import path from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { messageOf } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { DatabasePlace } from '../database/open.ts'
+import type { DatabaseLocation } from '../database/open.ts'
 
 export const databaseUrl = (): string | undefined => process.env['DATABASE_URL'] || undefined
 
 export const embeddedIn = (data: string): string => path.join(data, 'database')
 
-export function databaseOf(data: string): DatabasePlace {
+export function databaseOf(data: string): DatabaseLocation {
   const url = databaseUrl()
   return url === undefined ? { folder: embeddedIn(data) } : { url }
 }

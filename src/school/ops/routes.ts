@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { Refusal, route } from '../http/route.ts'
+import { HttpError, route } from '../http/route.ts'
 
 export const HEALTH = '/healthz'
 
@@ -12,7 +12,7 @@ export const HEALTH_ROUTES = [
     async handle({ school }) {
       await sql`select 1`.execute(school.db).catch((err: unknown) => {
         school.log.error({ err }, 'the health check failed')
-        throw new Refusal(503, 'The school cannot reach its database. Its log says why.')
+        throw new HttpError(503, 'The school cannot reach its database. Its log says why.')
       })
       return { status: 'ok' }
     },

@@ -3,7 +3,7 @@ import { filesSchema } from '../../contract/files.ts'
 import { servicesIn } from '../../contract/folder.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
-import { idIn, notFound, Refusal, route, type Call } from '../http/route.ts'
+import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { shownToLearner } from './result.ts'
 import { standingsOf } from './standings.ts'
@@ -28,11 +28,11 @@ export const SUBMISSION_ROUTES = [
       const { school, inClass, caller, params, body } = call
       const id = idIn(params['submission'], 'submission')
       const graded = school.course.lessons.get(body.lesson)
-      if (graded === undefined) throw new Refusal(422, 'The course has no such lesson. Reload the page.')
+      if (graded === undefined) throw new HttpError(422, 'The course has no such lesson. Reload the page.')
       const { sitting } = graded.lesson
-      if (sitting?.badge) throw new Refusal(422, 'An exam is handed in from its sitting.')
+      if (sitting?.badge) throw new HttpError(422, 'An exam is handed in from its sitting.')
       if (Object.keys(body.files).length > LIMITS.filesInSubmission)
-        throw new Refusal(413, `A submission can have up to ${LIMITS.filesInSubmission} files. Delete some.`)
+        throw new HttpError(413, `A submission can have up to ${LIMITS.filesInSubmission} files. Delete some.`)
       // In the order of their paths, the same files have the same key.
       const work = {
         id,

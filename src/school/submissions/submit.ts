@@ -1,6 +1,6 @@
 import type { Files } from '../../contract/files.ts'
 import type { Db } from '../database/tables.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
 
@@ -23,11 +23,15 @@ export async function submit({ queue, now }: School, db: Db, { files, ...work }:
     .where('id', '=', work.id)
     .executeTakeFirst()
   if (known?.user_id === work.user_id && known.class_id === work.class_id) return
-  if (known !== undefined) throw new Refusal(409, 'Another submission has this id. Hand in again.')
+  if (known !== undefined) throw new HttpError(409, 'Another submission has this id. Hand in again.')
   const own = db.selectFrom('submissions').select('id').where('user_id', '=', work.user_id)
   const waiting = (await own.where('key', 'is', null).execute()).length
   if (waiting >= LIMITS.waiting)
-    throw new Refusal(429, `${waiting} of your submissions are waiting for a grade. Hand in again once one has it.`, 10)
+    throw new HttpError(
+      429,
+      `${waiting} of your submissions are waiting for a grade. Hand in again once one has it.`,
+      10,
+    )
   await db
     .insertInto('submissions')
     .values({ ...work, files: JSON.stringify(files), at: new Date(now()) })

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import { runLinkSchema } from '../../contract/link.ts'
 import { CHECK_RUN_LIMITS } from '../../contract/school-teach.ts'
-import { Refusal, route } from '../http/route.ts'
+import { HttpError, route } from '../http/route.ts'
 
 const text = z.string().check(z.maxLength(CHECK_RUN_LIMITS.text))
 const points = z.number().check(z.minimum(0), z.maximum(1e6))
@@ -25,7 +25,7 @@ export const CHECK_RUN_ROUTE = route({
   async handle({ school, inClass, caller, body: { lesson, failed, code, ...score } }) {
     const graded = school.course.lessons.get(lesson)
     if (graded === undefined || graded.lesson.sitting)
-      throw new Refusal(422, 'The course has no such lesson. Reload the page.')
+      throw new HttpError(422, 'The course has no such lesson. Reload the page.')
     const run = {
       at: new Date(school.now()),
       points: score.points,

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Roster } from '../../contract/school-teach.ts'
 import { newRecoveryCodes } from '../accounts/recovery-codes.ts'
 import type { Db } from '../database/tables.ts'
-import { idIn, notFound, Refusal, route, type Caller } from '../http/route.ts'
+import { idIn, notFound, HttpError, route, type Caller } from '../http/route.ts'
 import { byName, learnerIn } from './lookup.ts'
 
 /** [SC20] The people in a class. */
@@ -50,7 +50,7 @@ export const MEMBER_ROUTES = [
         const removed = await from('members').returning('role').executeTakeFirst()
         if (removed === undefined) throw notFound('member')
         if (removed.role === 'instructor' && !caller.isOwner)
-          throw new Refusal(403, 'Only the school’s owner can remove an instructor.')
+          throw new HttpError(403, 'Only the school’s owner can remove an instructor.')
         await from('check_runs').execute()
       }),
   }),
@@ -80,7 +80,7 @@ async function refuseWiderAccess(db: Db, user: string, classId: string, caller: 
   const { is_owner } = await account.executeTakeFirstOrThrow()
   const roles = await db.selectFrom('members').select('role').where('user_id', '=', user).execute()
   if (is_owner || roles.some(({ role }) => role !== 'learner'))
-    throw new Refusal(409, 'This account also teaches, so nobody else can recover it. Invite them to make a new one.')
+    throw new HttpError(409, 'This account also teaches, so nobody else can recover it. Invite them to make a new one.')
   if (caller.isOwner) return
   // The work for a class stays with the account after it has left that class.
   for (const table of ['members', 'submissions', 'sittings', 'decisions', 'badges'] as const) {
@@ -90,6 +90,6 @@ async function refuseWiderAccess(db: Db, user: string, classId: string, caller: 
       .where('user_id', '=', user)
       .where('class_id', '!=', classId)
     if (await elsewhere.limit(1).executeTakeFirst())
-      throw new Refusal(409, 'This learner is or was in another class too. Ask the school’s owner for the code.')
+      throw new HttpError(409, 'This learner is or was in another class too. Ask the school’s owner for the code.')
   }
 }

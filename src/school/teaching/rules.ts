@@ -1,7 +1,7 @@
 import * as z from 'zod/mini'
 import type { LessonStanding } from '../../contract/school.ts'
 import type { ClassPolicies, LearnerInLesson } from '../../contract/school-teach.ts'
-import { Refusal, route, type Call } from '../http/route.ts'
+import { HttpError, route, type Call } from '../http/route.ts'
 import { standingsChanged } from '../submissions/changes.ts'
 import { policiesOf, standingsOf } from '../submissions/standings.ts'
 import { learnerIn, lessonIn } from './lookup.ts'
@@ -70,7 +70,7 @@ export const RULE_ROUTES = [
       const { late, attempts } = body
       const policy = { due: dateOf(body.due), late, penalty_per_day: body.penaltyPerDay, attempts }
       if (body.penaltyPerDay > 0 && late === 1)
-        throw new Refusal(422, 'Late work cannot lose anything while it is worth at least 100%. Lower that figure.')
+        throw new HttpError(422, 'Late work cannot lose anything while it is worth at least 100%. Lower that figure.')
       await school.db.transaction().execute(async (db) => {
         await db
           .insertInto('policies')
@@ -122,7 +122,7 @@ export const RULE_ROUTES = [
       const { school, inClass, body } = call
       const [user, lesson] = [(await learnerIn(call)).id, lessonIn(call).lesson.id]
       const { pointsMax } = await standingIn(call, user, lesson)
-      if ((body.points ?? 0) > pointsMax) throw new Refusal(422, `This lesson has only ${pointsMax} points.`)
+      if ((body.points ?? 0) > pointsMax) throw new HttpError(422, `This lesson has only ${pointsMax} points.`)
       const decision = { ...body, extension: dateOf(body.extension) }
       await school.db.transaction().execute(async (db) => {
         await db

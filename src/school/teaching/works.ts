@@ -6,7 +6,7 @@ import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
 import { variantFor, type Grade } from '../../grading/grader.ts'
 import { mistakesIn } from '../../grading/results.ts'
 import type { Tables } from '../database/tables.ts'
-import { idIn, notFound, Refusal, route, type Call } from '../http/route.ts'
+import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { learnerIn, lessonIn } from './lookup.ts'
 
 /** The columns of a run without its code, which is much larger. */
@@ -62,13 +62,13 @@ export const REPLAY_ROUTE = route({
   access: 'instructor',
   async handle(call): Promise<Replay> {
     const [{ id: user, name: learner }, graded] = [await learnerIn(call), lessonIn(call)]
-    if (graded.lesson.sitting) throw new Refusal(422, 'A drill or an exam has no checks to run again.')
+    if (graded.lesson.sitting) throw new HttpError(422, 'A drill or an exam has no checks to run again.')
     const { run, submissions } = queriesFor(call, user, graded.lesson.id)
     if (call.params['work'] === LATEST_RUN) {
       const found = await run.select('code').executeTakeFirst()
       if (found === undefined) throw notFound('run of the checks')
       if (found.code === null)
-        throw new Refusal(404, 'The files of this run were too large to report. Ask the learner to hand them in.')
+        throw new HttpError(404, 'The files of this run were too large to report. Ask the learner to hand them in.')
       return { ...workOfRun(found), learner, code: found.code }
     }
     const id = idIn(call.params['work'], 'submission')

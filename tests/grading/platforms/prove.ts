@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 import type { Results, Standing } from '../../../src/grading/results.ts'
-import { readTable } from '../../../src/grading/table.ts'
+import { readTable } from '../../../src/grading/spreadsheet.ts'
 import { faultline, folder } from '../../cli/faultline.ts'
 import type { Expected, MadeClass } from './classes.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readKit } from '../../../src/node/kit.ts'
+import { readKit } from '../../../src/node/python-sources.ts'
 import { textsOf, type Files } from '../../../src/contract/files.ts'
 import { definesLab, labFileIn, servicesAndImages } from '../../../src/contract/lab.ts'
 import { gradedFiles, gradedLab } from '../../../src/contract/learner-files.ts'

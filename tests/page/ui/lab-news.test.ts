@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { checkNews, LabNews } from '../../../src/page/ui/workbench/lab-news.ts'
+import { checkNews, LabAnnouncer } from '../../../src/page/ui/workbench/announcements.ts'
 
 function listener() {
-  const news = new LabNews()
+  const news = new LabAnnouncer()
   return (now: number, ...events: object[]): string => {
     for (const event of events) news.read(event as LabEvent)
     return news.take(now)

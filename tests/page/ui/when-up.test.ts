@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createStores } from '../../../src/page/stores/index.ts'
-import { whenUp } from '../../../src/page/ui/workbench/when-up.ts'
+import { whenUp } from '../../../src/page/ui/workbench/wait-for-service.ts'
 import { fakeBrowser, lesson, settle } from '../stores/fakes.ts'
 import { fakeRuntime } from './fake-runtime.ts'
 

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { findPython } from '../../../src/node/bootstrap/python.mjs'
-import { readKit } from '../../../src/node/kit.ts'
+import { readKit } from '../../../src/node/python-sources.ts'
 import { folder } from '../../cli/faultline.ts'
 
 /**

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { useAppStores } from '../../stores/index.ts'
 import { placeOf, type LessonPosition } from './lesson-position.ts'
 
-export function usePlace(id: string): LessonPosition | null {
+export function useLessonPosition(id: string): LessonPosition | null {
   const { cards } = useAppStores()
   return useMemo(() => placeOf(cards, id), [cards, id])
 }

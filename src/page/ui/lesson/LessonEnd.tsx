@@ -2,12 +2,12 @@ import { Link } from 'wouter'
 import type { LessonCard } from '../../stores/contract.ts'
 import { useLesson } from '../../stores/index.ts'
 import { isFollowedByReview, type LessonPosition } from '../course/lesson-position.ts'
-import { usePlace } from '../course/use-lesson-position.ts'
+import { useLessonPosition } from '../course/use-lesson-position.ts'
 import styles from './LessonEnd.module.css'
 
 /** Links to the next steps at the end of the text. */
 export function LessonEnd() {
-  const place = usePlace(useLesson().id)
+  const place = useLessonPosition(useLesson().id)
   if (place === null) return null
   return (
     <nav className={styles.end} aria-label="Previous and next lessons">

@@ -1,14 +1,14 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useLesson } from '../../stores/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
-import { usePlace } from '../course/use-lesson-position.ts'
+import { useLessonPosition } from '../course/use-lesson-position.ts'
 import { IconButton } from '../design/index.ts'
 
 /** Links to the previous and the next lesson. */
 export function LessonSteps() {
   const lesson = useLesson()
   const command = useCommand()
-  const place = usePlace(lesson.id)
+  const place = useLessonPosition(lesson.id)
   if (place === null) return null
   return (
     <>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { placeText } from '../course/lesson-position.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { usePlace } from '../course/use-lesson-position.ts'
+import { useLessonPosition } from '../course/use-lesson-position.ts'
 import styles from '../workbench/Header.module.css'
 
 export function LessonTitle({
@@ -11,7 +11,7 @@ export function LessonTitle({
   lesson: Pick<Lesson, 'id' | 'part' | 'title'>
   children?: ReactNode
 }) {
-  const place = usePlace(id)
+  const place = useLessonPosition(id)
   return (
     <div className={styles.crumbs}>
       <span className={styles.part}>{part.order > 0 ? `${part.order} ${part.title}` : part.title}</span>

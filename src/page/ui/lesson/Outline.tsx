@@ -2,7 +2,7 @@ import { Circle, CircleCheck, TableOfContents } from 'lucide-react'
 import { useState } from 'react'
 import { useLesson, useLessonStores, useProgress } from '../../stores/index.ts'
 import { goToHeading, sectionInView } from '../course/headings.ts'
-import { usePlace } from '../course/use-lesson-position.ts'
+import { useLessonPosition } from '../course/use-lesson-position.ts'
 import { IconButton, Menu } from '../design/index.ts'
 
 const NONE: readonly string[] = []
@@ -13,7 +13,7 @@ export function Outline() {
   const { ui } = useLessonStores()
   const done = useProgress((progress) => progress.byLesson[lessonId]?.steps ?? NONE)
   const [here, setHere] = useState('')
-  if (usePlace(lessonId) === null) return null
+  if (useLessonPosition(lessonId) === null) return null
   const show = (id: string) => () => {
     ui.getState().showSheet('prose')
     // Wait until the menu has returned the focus to its button.

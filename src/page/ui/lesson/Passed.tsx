@@ -4,7 +4,7 @@ import { summariseChecks, useChecks, useLesson, useProgress, useSettings, useApp
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { pathThrough, wayOn } from '../course/next-lesson.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
-import { usePlace } from '../course/use-lesson-position.ts'
+import { useLessonPosition } from '../course/use-lesson-position.ts'
 import { Button, IconButton, Kbd } from '../design/index.ts'
 import styles from './Passed.module.css'
 
@@ -65,7 +65,7 @@ function Onward({ id }: { id: string }) {
   const byLesson = useProgress((progress) => progress.byLesson)
   const corePath = useSettings((settings) => settings.corePath)
   const next = wayOn(pathThrough(cards, byLesson, corePath, id), id, byLesson)
-  const { part } = usePlace(id)!
+  const { part } = useLessonPosition(id)!
   return (
     <>
       <RecordLink part={part} className={styles.record} />

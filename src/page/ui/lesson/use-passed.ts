@@ -1,5 +1,5 @@
 import { hasPassed, passedEarlier, useChecks, useLessonStores, useProgress, useWorkspace } from '../../stores/index.ts'
-import { usePlace } from '../course/use-lesson-position.ts'
+import { useLessonPosition } from '../course/use-lesson-position.ts'
 
 /** Whether this is a lesson of the course, and all its checks have passed on the present files. */
 export function usePassed(): boolean {
@@ -7,5 +7,5 @@ export function usePassed(): boolean {
   const progress = useProgress(({ byLesson }) => byLesson[lesson.id])
   const isAsPassed = useWorkspace((workspace) => shared === null && passedEarlier(progress, workspace))
   const isPassed = useChecks((checks) => (checks.status === 'idle' ? isAsPassed : hasPassed(checks)))
-  return usePlace(lesson.id) !== null && isPassed
+  return useLessonPosition(lesson.id) !== null && isPassed
 }

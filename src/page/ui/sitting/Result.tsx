@@ -3,7 +3,7 @@ import type { Moment, SittingResult } from '../../../contract/sitting.ts'
 import { minutesText } from '../../../course/sitting/action-text.ts'
 import { useAppStores, useLessonStores } from '../../stores/index.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
-import { usePlace } from '../course/use-lesson-position.ts'
+import { useLessonPosition } from '../course/use-lesson-position.ts'
 import { useHasInstructor } from '../common/use-has-instructor.ts'
 import { Skills, Verdict } from '../scoring/Marks.tsx'
 import { ModelReport } from './Report.tsx'
@@ -18,7 +18,7 @@ export function Result({ result }: { result: SittingResult }) {
   const { report, day, lesson } = useSitting(({ record }) => record)
   const hasInstructor = useHasInstructor()
   const { school } = useAppStores()
-  const part = usePlace(lesson)?.part
+  const part = useLessonPosition(lesson)?.part
   const model = rules.solutions ? tasks[0]!.report : undefined
   return (
     <div className={styles.result}>

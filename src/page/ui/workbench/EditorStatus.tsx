@@ -5,7 +5,7 @@ import { useProblems } from '../editor/use-markers.ts'
 import { Mark } from '../design/index.ts'
 import { useUi } from '../../stores/index.ts'
 import { HeldBack } from './HeldBack.tsx'
-import { UNDER_CODE, useSaidUnderCode } from './status-line.ts'
+import { UNDER_CODE, useStatusMessage } from './status-line.ts'
 import styles from './EditorStatus.module.css'
 
 /** A quiet line under the code: problems, what the lab is doing, and where the edits are. */
@@ -14,7 +14,7 @@ export function EditorStatus() {
   const save = useWorkspace((workspace) => workspace.save)
   const hold = useWorkspace((workspace) => workspace.hold)
   const run = useRun((state) => runWords(state))
-  const said = useSaidUnderCode()
+  const said = useStatusMessage()
   return (
     <footer className={styles.status} {...{ [UNDER_CODE]: '' }}>
       <Problems />

@@ -5,7 +5,7 @@ import { EditorPane } from './EditorPane.tsx'
 import { EnlargeButton } from './EnlargeButton.tsx'
 import { FoldablePane } from './FoldablePane.tsx'
 import { BOUNDARIES, chosenShare, isTextFolded, MONITOR, RAIL, textShare, type Boundary } from './layout.ts'
-import { mapRoom } from './map-room.ts'
+import { mapSize } from './map-size.ts'
 import { PANE } from './panes.ts'
 import { Split, type Side } from './Split.tsx'
 import { useWindowSize } from '../common/use-window-size.ts'
@@ -115,7 +115,7 @@ function Lab({ map, width, withNotices }: LabProps) {
   const enlarged = useUi((state) => state.enlarged)
   const height = useWindowSize('innerHeight') - BARS
   const isBeside = map === 'map-beside'
-  const size = useRun(({ lab }) => mapRoom(lab)[isBeside ? 'width' : 'height'])
+  const size = useRun(({ lab }) => mapSize(lab)[isBeside ? 'width' : 'height'])
   // In a tall window, the map grows along with the panels.
   const room = isBeside ? width : Math.min(height, 640)
   const isMapFolded = enlarged === 'panel' || (isBeside && width < ROOM_FOR_BOTH)

@@ -4,7 +4,7 @@ import { onChange } from '../../stores/follow-runs.ts'
 import { isOwnProject, type LessonStores } from '../../stores/index.ts'
 import { isStarting, type RunState, type RunStore } from '../../stores/run/state.ts'
 import { commonPrefixLength } from '../../stores/run/time-travel.ts'
-import { checkNews, LabNews } from './lab-news.ts'
+import { checkNews, LabAnnouncer } from './announcements.ts'
 
 type Say = (words: string) => void
 
@@ -73,13 +73,13 @@ function stateOf(run: RunState): string {
 }
 
 function followLog(run: RunStore, say: Say): () => void {
-  let news = new LabNews()
+  let news = new LabAnnouncer()
   let log = run.getState().events
   let read = log.length
   let timer: number | undefined
   const stop = run.subscribe(({ events, pace }) => {
     // A new run, or one that has gone back in time.
-    if (events !== log) [news, read, log] = [new LabNews(), commonPrefixLength(log, events), events]
+    if (events !== log) [news, read, log] = [new LabAnnouncer(), commonPrefixLength(log, events), events]
     // What is replayed or skipped is not news.
     if (pace.mode === 'until' || pace.mode === 'finish') read = events.length
     if (read === events.length) return

@@ -2,7 +2,7 @@ import type { SavedRequest } from '../../../contract/lesson.ts'
 import { isStarting, type LessonStores } from '../../stores/index.ts'
 import { runAgain } from './commands/run-commands.ts'
 import { tell, toast, toastUntil } from '../design/index.ts'
-import { whenUp } from './when-up.ts'
+import { whenUp } from './wait-for-service.ts'
 
 type Stores = Pick<LessonStores, 'run'>
 

@@ -13,13 +13,13 @@ export const UNDER_CODE = 'data-under-code'
  * Shows the effect of saving in the line under the code, until the next edit. Returns false if that line is not
  * visible.
  */
-export function sayUnderCode(words: string, files: Files): boolean {
+export function showStatusMessage(words: string, files: Files): boolean {
   if (document.querySelector(`[${UNDER_CODE}]`)?.checkVisibility() !== true) return false
   said.setState({ words, files })
   return true
 }
 
-export function useSaidUnderCode(): string {
+export function useStatusMessage(): string {
   const { words, files } = useStore(said)
   return useWorkspace((workspace) => (workspace.files === files ? words : ''))
 }

@@ -4,7 +4,7 @@ import { useAppStores, useLessonStores } from '../../../stores/index.ts'
 import { NOT_LOADED, tell, closeActionToasts } from '../../design/index.ts'
 import { whenIdle } from '../../common/idle.ts'
 import { focusNextPane } from '../../workbench/panes.ts'
-import { sayUnderCode } from '../../workbench/status-line.ts'
+import { showStatusMessage } from '../../workbench/status-line.ts'
 import { commandsOf, type Command, type PageActions } from './commands.ts'
 import { forgetTyping, keepTyping } from '../../common/early-input.ts'
 import { offerUndo } from '../../workbench/commands/undo.ts'
@@ -66,7 +66,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       nextPane: focusNextPane,
       tell,
       saved: (words) => {
-        if (!sayUnderCode(words, stores.workspace.getState().files)) tell(words)
+        if (!showStatusMessage(words, stores.workspace.getState().files)) tell(words)
       },
     }),
     [app, navigate, stores],

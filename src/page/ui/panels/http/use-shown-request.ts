@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { usePlace } from '../../workbench/time/InTurn.tsx'
+import { useViewPosition } from '../../workbench/time/InTurn.tsx'
 import { useLogName, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { sentBefore, sentRequests, type SentRequest } from './history.ts'
 import { burstOf, requestOfEvent } from './shown-request.ts'
@@ -20,7 +20,7 @@ interface ShownRequest {
  */
 export function useShownRequest(moment: Moment): ShownRequest {
   const sent = sentBefore(useWholeView(sentRequests, moment), moment.count)
-  const { selectedSeq } = usePlace()
+  const { selectedSeq } = useViewPosition()
   const during = `${useLogName(moment)} ${sent.at(-1)?.id} ${selectedSeq}`
   const [choice, setChoice] = useState({ id: '', during: '' })
   if (choice.id !== '' && choice.during !== during) setChoice({ id: '', during: '' })

@@ -23,7 +23,7 @@ export function InTurn({ children }: { children: ReactNode }) {
 }
 
 /** Returns the moment that this part of the page shows. */
-export function usePlace(): ViewPosition {
+export function useViewPosition(): ViewPosition {
   const { ui } = useLessonStores()
   const store: StoreApi<ViewPosition> = useContext(PlaceContext) ?? ui
   const cursor = useStore(store, (place) => place.cursor)

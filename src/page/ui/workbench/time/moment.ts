@@ -3,7 +3,7 @@ import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores, useRun, useViewedLog, type LogSource } from '../../../stores/index.ts'
 import { countAt, fold, keptStates, type Fold, type Reducer, type View } from '../../../../views/reducers/index.ts'
-import { usePlace } from './InTurn.tsx'
+import { useViewPosition } from './InTurn.tsx'
 
 /** The log and the moment that the panels show. */
 export interface Moment {
@@ -24,7 +24,7 @@ export interface Moment {
 /** Returns the same object until the moment or its log changes. */
 export function useMoment(): Moment {
   const { source, events, version, end } = useViewedLog()
-  const { cursor, selectedSeq } = usePlace()
+  const { cursor, selectedSeq } = useViewPosition()
   const count = countFor(events, cursor, selectedSeq)
   const past = cursor !== null && (cursor < end || count < events.length)
   const now = past ? cursor : end

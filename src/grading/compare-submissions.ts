@@ -3,7 +3,7 @@ import { isSame, textsOf, type Files } from '../contract/files.ts'
 import { messageOf } from '../lib/error-message.ts'
 import type { GradedLesson } from './grader.ts'
 import type { Standing } from './results.ts'
-import type { Compared, Similar } from './similar.ts'
+import type { Compared, Similar } from './similarity.ts'
 
 /** The number of characters to compare of a learner's program. Nobody writes that many for a lesson. */
 const MOST = 300_000
@@ -39,7 +39,7 @@ export function comparedOf(
 
 /** Finds similar submissions in all lessons. If the comparison fails, it prints a note; the grades are not affected. */
 export async function compare(compared: Compared[]): Promise<Similar[]> {
-  const worker = new Worker(new URL('./similar-worker.ts', import.meta.url), {
+  const worker = new Worker(new URL('./similarity-worker.ts', import.meta.url), {
     workerData: compared,
     resourceLimits: { maxOldGenerationSizeMb: 2048 },
   })

@@ -8,7 +8,7 @@ const GIVEN_UP = 'the grader was interrupted too often. This does not count as a
  * [SC58] Finds the submissions that no job will grade. One whose job is gone gets another. One whose job has used up its
  * attempts may be what crashes the workers, so it is returned without a grade.
  */
-export async function rescueStranded(school: School): Promise<void> {
+export async function requeueOrphans(school: School): Promise<void> {
   // One statement sees submissions and jobs at the same moment. pg-boss orders the states from created to failed.
   const { rows } = await sql<{ id: string; user_id: string; is_exhausted: boolean }>`
     with jobs as not materialized (select data->>'submission' as id, state from pgboss.job where name = 'grade')

@@ -23,7 +23,7 @@ const EXITS = { crash: 'crashed', stop: 'stopped', limit: 'hit a limit', exit: '
  * [U43] Picks from a run's log what a screen reader should say: the outcomes of the learner's own requests, services
  * that come and go, faults and alerts. All other traffic is left to the panels.
  */
-export class LabNews {
+export class LabAnnouncer {
   readonly #sent = new Map<string, Sent>()
   readonly #faults = new Map<string, string>()
   readonly #services = new Map<string, string>()

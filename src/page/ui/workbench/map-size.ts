@@ -4,7 +4,7 @@ import type { RunState } from '../../stores/index.ts'
  * The room that the map gets until the learner resizes it, in px: its width beside the panels, its height above them.
  * At 1280x720, the largest leaves the panels 480 px of width, or 300 px of height.
  */
-export function mapRoom(lab: RunState['lab']): { width: number; height: number } {
+export function mapSize(lab: RunState['lab']): { width: number; height: number } {
   const boxes = (lab?.services ?? []).reduce((sum, { replicas }) => sum + replicas, 0)
   if (boxes <= 1) return { width: 220, height: 112 }
   if (boxes <= 2) return { width: 270, height: 180 }

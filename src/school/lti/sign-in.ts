@@ -1,7 +1,7 @@
 import type { Launched } from '../../contract/school-lti.ts'
 import { signIn } from '../accounts/sessions.ts'
 import type { Db } from '../database/tables.ts'
-import { Refusal } from '../http/route.ts'
+import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { refusedLaunch, type Message } from './message.ts'
 import { admitMember, lock, nameFrom, roleOf } from './people.ts'
@@ -15,10 +15,10 @@ export async function enter(school: School, platform: Platform, message: Message
   const { sub, name, context, custom, endpoint, namesroleservice } = message
   const role = roleOf(message.roles)
   if (context === undefined) throw refusedLaunch('it does not come from a course')
-  if (role === undefined) throw new Refusal(403, 'Only the learners and instructors of this course can open this.')
+  if (role === undefined) throw new HttpError(403, 'Only the learners and instructors of this course can open this.')
   const lesson = custom.lesson ? school.course.lessons.get(custom.lesson)?.lesson : null
   if (lesson === undefined)
-    throw new Refusal(404, 'The school no longer has this activity’s lesson. Ask your instructor to choose it again.')
+    throw new HttpError(404, 'The school no longer has this activity’s lesson. Ask your instructor to choose it again.')
   const realm = realmOf(platform)
   return school.db.transaction().execute(async (db) => {
     const classId = await classOf(db, realm, context, school.now())

@@ -6,7 +6,7 @@ import type { Grade } from './grader.ts'
  * Stores grades by the digest of what they depend on. Equal files are graded only once, and a killed run continues
  * where it stopped.
  */
-export class KeptGrades {
+export class GradeCache {
   readonly #dir: string
 
   constructor(out: string) {

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { compare } from '../../src/grading/compare.ts'
+import { compare } from '../../src/grading/compare-submissions.ts'
 import { pythonTokens } from '../../src/grading/python-tokens.ts'
 import { textsOf } from '../../src/contract/files.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'

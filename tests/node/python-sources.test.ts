@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { readKit } from '../../src/node/kit.ts'
+import { readKit } from '../../src/node/python-sources.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 
 it('an exported project has every file that its lab fixture imports, from the page as well', async () => {
