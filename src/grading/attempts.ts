@@ -1,7 +1,7 @@
 import type { Files } from '../contract/files.ts'
 import { servicesIn } from '../contract/folder.ts'
 import { gradedFiles } from '../contract/learner-files.ts'
-import { variantOf } from '../contract/variants.ts'
+import { variantOf } from '../contract/drawn-values.ts'
 import { withCurrentStarter } from '../course/lesson/earlier-editions.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import type { Decisions } from './instructor-decisions.ts'

@@ -5,7 +5,7 @@ import { NOTHING_WITHHELD, readWithheld, type Withheld } from '../grading/gradin
 import { migrate } from './database/migrate.ts'
 import { openDatabase, type DatabaseLocation } from './database/open.ts'
 import type { Db } from './database/tables.ts'
-import { openQueue, type Queue } from './queue.ts'
+import { openQueue, type Queue } from './pg-boss.ts'
 
 /** The course as it is graded. */
 export interface SchoolCourse {

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { loadLesson } from '../../src/course/lesson/load.ts'
-import { patched } from '../../src/course/sitting/patch.ts'
+import { patched } from '../../src/course/diff/apply-diff.ts'
 import { planOf, type Plan, type SittingLesson } from '../../src/course/sitting/plan.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'

@@ -7,7 +7,7 @@ import type { Database } from '../../school/database/database.ts'
 import { openDatabase, type DatabaseLocation } from '../../school/database/open.ts'
 import { databaseUrl, embeddedIn, lockDataFolder } from '../../school/ops/data-folder.ts'
 import { createLog } from '../../school/ops/log.ts'
-import { openQueue } from '../../school/queue.ts'
+import { openQueue } from '../../school/pg-boss.ts'
 
 export interface BackupCommand {
   data?: string

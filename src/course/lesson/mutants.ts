@@ -6,8 +6,8 @@ import { filesUnder, foldersUnder, overlay } from './overlay.ts'
 import { mutantSchema } from './schema.ts'
 import { readYaml } from './yaml.ts'
 import type { Hunk } from '../../contract/sitting.ts'
-import { patched, PatchError } from '../sitting/patch.ts'
-import { readDiff } from './diff.ts'
+import { patched, PatchError } from '../diff/apply-diff.ts'
+import { readDiff } from '../diff/parse-diff.ts'
 
 export const MUTANT_DIFF = 'mutant.diff'
 

@@ -3,10 +3,10 @@ import { editsOf, type FileEdits, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { Owned, SittingRules, Task } from '../../contract/sitting.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import { withDrawn } from '../../contract/variants.ts'
+import { withDrawn } from '../../contract/drawn-values.ts'
 import { clusterDeployment, rolloutRestart } from './cluster.ts'
 import { dice, drawOf, DRAWS, shuffled } from './draws.ts'
-import { patched } from './patch.ts'
+import { patched } from '../diff/apply-diff.ts'
 import { endOf } from './ending.ts'
 
 export const MINUTE: Ns = 60 * SECOND

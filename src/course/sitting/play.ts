@@ -8,7 +8,7 @@ import type { Hunk } from '../../contract/sitting.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { Observations } from './observations.ts'
-import { patched } from './patch.ts'
+import { patched } from '../diff/apply-diff.ts'
 import { deployment, type Plan } from './plan.ts'
 import { withScript } from './rules.ts'
 

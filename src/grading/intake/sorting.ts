@@ -7,7 +7,7 @@ import { readSitting } from '../sitting-file.ts'
 import { nestedIn, type Bundle } from './bundles.ts'
 import type { Catalogue } from './catalogue.ts'
 import { folderOf } from './lesson-names.ts'
-import { place } from './placement.ts'
+import { place } from './match-files-to-lesson.ts'
 import { isDocument, NOT_IN_PROJECT, someOf, type Unused } from './unused.ts'
 
 /** A lesson's files in a bundle. `sources`: for each path in the project, the bundle's file. */

@@ -1,4 +1,4 @@
-import { variantOf } from '../../contract/variants.ts'
+import { variantOf } from '../../contract/drawn-values.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { Draft } from '../stores/persist/types.ts'

@@ -5,7 +5,7 @@ import { messageOf } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isKnownMigration, migrate } from '../database/migrate.ts'
 import type { Db } from '../database/tables.ts'
-import type { Jobs, Queue } from '../queue.ts'
+import type { Jobs, Queue } from '../pg-boss.ts'
 import { tablesOf, type Header, type Part, type Table } from './schema.ts'
 
 /** [SC59] Fills an empty database from a backup, in one transaction. A server upgrades it when it starts. */

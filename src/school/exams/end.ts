@@ -4,7 +4,7 @@ import { SITTING_FILE, type SittingRecord } from '../../contract/sitting.ts'
 import type { Db } from '../database/tables.ts'
 import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
-import { submit } from '../submissions/submit.ts'
+import { submit } from '../submissions/enqueue.ts'
 import { actionsOf } from './actions.ts'
 import type { Sitting } from './tables.ts'
 

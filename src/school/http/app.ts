@@ -1,7 +1,6 @@
 import { Hono, type Context } from 'hono'
 import { bodyLimit } from 'hono/body-limit'
 import { routePath } from 'hono/route'
-import { RateLimiterMemory, type RateLimiterRes } from 'rate-limiter-flexible'
 import type { Refused } from '../../contract/school.ts'
 import { callerOf } from '../accounts/sessions.ts'
 import { LIMITS } from '../limits.ts'
@@ -9,6 +8,7 @@ import { HEALTH } from '../ops/routes.ts'
 import type { School } from '../school.ts'
 import { admit } from './access.ts'
 import { notFound, HttpError, type Call, type Route } from './route.ts'
+import { createRateLimit } from './rate-limit.ts'
 
 /** `address`: where the request comes from. */
 interface Environment {
@@ -24,8 +24,7 @@ export type Observer = (one: { method: string; route: string; status: number; ms
 /** Serves the routes. Every request passes the same steps: rate limit, access, size limit, schema. */
 export function createApp(school: School, origin: string, routes: readonly Route[], observe?: Observer): App {
   const app: App = new Hono()
-  const ofAccounts = new RateLimiterMemory({ points: LIMITS.requestsOfAccount, duration: 60 })
-  const ofAddresses = new RateLimiterMemory({ points: LIMITS.requestsOfAddress, duration: 60 })
+  const countRequest = createRateLimit()
 
   app.use(async (c, next) => {
     const began = performance.now()
@@ -44,7 +43,7 @@ export function createApp(school: School, origin: string, routes: readonly Route
       path,
       async (c, next) => {
         const caller = await callerOf(school, c.req.header('authorization'))
-        await (caller ? ofAccounts.consume(caller.id) : ofAddresses.consume(c.env.address)).catch(tooMany)
+        await countRequest(caller, c.env.address)
         c.set('admitted', { caller, inClass: await admit(school.db, access, caller, c.req.param()) })
         await next()
       },
@@ -74,11 +73,6 @@ async function bodyOf(c: Context, schema: NonNullable<Route['body']>): Promise<u
   if (error === undefined) return data
   const { path, message } = error.issues[0]!
   throw new HttpError(422, message.endsWith('.') ? message : `${path.join('.') || 'The body'}: ${message}.`)
-}
-
-function tooMany({ msBeforeNext }: RateLimiterRes): never {
-  const seconds = Math.ceil(msBeforeNext / 1000)
-  throw new HttpError(429, `There were too many requests. Try again in ${seconds} s.`, seconds)
 }
 
 function tooLarge(limit: number): never {

@@ -1,6 +1,6 @@
 import type { LessonStanding } from '../../contract/school.ts'
 import { HttpError } from '../http/route.ts'
-import type { Jobs } from '../queue.ts'
+import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { standingsOf } from '../submissions/standings.ts'
 import { platformOf } from './platforms.ts'

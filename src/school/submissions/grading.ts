@@ -3,7 +3,7 @@ import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
 import { gradeKey, Grader, variantFor, type Grade } from '../../grading/grader.ts'
 import { GRACE_MS } from '../limits.ts'
 import { courseDigest, isServed } from '../ops/served-course.ts'
-import type { Jobs } from '../queue.ts'
+import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { recordGrade, ungraded } from './record.ts'
 

@@ -7,7 +7,7 @@ import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { shownToLearner } from './result.ts'
 import { standingsOf } from './standings.ts'
-import { submit } from './submit.ts'
+import { submit } from './enqueue.ts'
 
 const ownSubmissions = ({ school, inClass, caller }: Call<'member'>) =>
   school.db

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { SourceProblem } from '../../../src/contract/lab.ts'
-import { readDiff } from '../../../src/course/lesson/diff.ts'
-import { hunkText, patched, reversed } from '../../../src/course/sitting/patch.ts'
+import { readDiff } from '../../../src/course/diff/parse-diff.ts'
+import { hunkText, patched, reversed } from '../../../src/course/diff/apply-diff.ts'
 
 function read(text: string) {
   const problems: SourceProblem[] = []

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini'
 import { applyEdits, editsOf, type FileEdits, type Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { variantOf } from '../../../contract/variants.ts'
+import { variantOf } from '../../../contract/drawn-values.ts'
 import { loadDraft } from '../../stores/persist/autosave.ts'
 import { replaceDraft } from '../../stores/persist/replace-draft.ts'
 import type { Draft } from '../../stores/persist/types.ts'

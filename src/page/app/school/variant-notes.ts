@@ -1,4 +1,4 @@
-import { variantOf } from '../../../contract/variants.ts'
+import { variantOf } from '../../../contract/drawn-values.ts'
 import type { VariantStorage } from '../../stores/persist/types.ts'
 import type { WorkPorts, WorkSync } from '../lms/work-sync.ts'
 

@@ -1,7 +1,7 @@
 import { textOf } from '../../../contract/files.ts'
 import { gradedFiles } from '../../../contract/learner-files.ts'
 import { SITTING_FILE, sittingRecordSchema, type SittingRecord } from '../../../contract/sitting.ts'
-import { variantOf } from '../../../contract/variants.ts'
+import { variantOf } from '../../../contract/drawn-values.ts'
 import type { Work } from '../../../course/certify/self-study/evidence.ts'
 import { deployedBy } from '../../../course/sitting/action-text.ts'
 import { isSitting, type Plan } from '../../../course/sitting/plan.ts'

@@ -7,7 +7,7 @@ import { complete, type Completion } from './complete.ts'
 import { Failure } from '../../../shell/system/errors.ts'
 import { evaluate } from './python.ts'
 import { Interrupted, openLabAccess, type TerminalPorts, type Tone } from './lab-access.ts'
-import { runCommandLine } from './command-line.ts'
+import { runCommandLine } from './run-in-shell.ts'
 
 export interface TerminalLine {
   id: number

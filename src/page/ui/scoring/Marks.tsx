@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react'
 import type { Hunk, Mark as MarkOf, Moment as MomentOf, SittingResult, Task } from '../../../contract/sitting.ts'
-import { hunkText } from '../../../course/sitting/patch.ts'
+import { hunkText } from '../../../course/diff/apply-diff.ts'
 import { Mark } from '../design/index.ts'
 import styles from './sitting.module.css'
 

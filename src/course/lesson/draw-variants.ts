@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import { withDrawn } from '../../contract/variants.ts'
+import { withDrawn } from '../../contract/drawn-values.ts'
 import { listed, nearest } from '../../lab/problems.ts'
 import { foldersUnder, filesUnder } from './overlay.ts'
 import { drawSchema } from './schema.ts'
