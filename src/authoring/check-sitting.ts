@@ -14,7 +14,7 @@ import { endOf } from '../course/sitting/ending.ts'
 import { minutesText } from '../course/sitting/action-text.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { newRunId } from '../runtime/run-request.ts'
-import { noCache, type Cache, type Found } from './cache.ts'
+import { noCache, type Cache, type Found } from './cache-port.ts'
 import type { VariantReport } from './variant-report.ts'
 import type { LessonHost } from './lesson-host.ts'
 

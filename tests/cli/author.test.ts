@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
-import { CheckMemory } from '../../src/cli/author/check-cache.ts'
+import { CheckMemory } from '../../src/cli/author/incremental-checks.ts'
 import type { AuthorState } from '../../src/cli/author/state.ts'
 import { testsIn } from '../../src/cli/author/tests-in.ts'
 import type { RunChecks } from '../../src/authoring/run-checks.ts'

@@ -6,7 +6,7 @@ import type { OutsideRequest, OutsideWorld } from '../../contract/world.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { warnOnce } from '../warnings.ts'
 import { sha256, writeAtomic } from '../system/files.ts'
-import type { Cache } from '../../authoring/cache.ts'
+import type { Cache } from '../../authoring/cache-port.ts'
 
 /** When the cache is larger than this many bytes, the entries that were used least recently are deleted. */
 const MAX_BYTES = 100e6

@@ -1,6 +1,6 @@
 import type { TrustedIssuer } from '../../course/certify/check-badge.ts'
 import { dateText, type IssuerProfile } from '../../course/certify/credential.ts'
-import { makeKey, unlock, type Sign } from '../../course/certify/sign-and-verify.ts'
+import { makeKey, unlock, type Sign } from '../../course/certify/signing.ts'
 import { coloursOf, type Branding } from '../../grading/certify/issuer-settings.ts'
 import type { Call } from '../http/route.ts'
 import type { School } from '../school.ts'

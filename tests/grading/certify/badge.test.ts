@@ -10,7 +10,7 @@ import {
 import { checkBadge, identityHash, type TrustedIssuer } from '../../../src/course/certify/check-badge.ts'
 import { credentialOf, type Award } from '../../../src/course/certify/credential.ts'
 import { emblemShapes } from '../../../src/course/certify/emblem.ts'
-import { makeKey, unlock, type NewKey, type Sign } from '../../../src/course/certify/sign-and-verify.ts'
+import { makeKey, unlock, type NewKey, type Sign } from '../../../src/course/certify/signing.ts'
 import { bakedPng, bakedSvg } from '../../../src/course/certify/bake-badge.ts'
 import { tokenIn } from '../../../src/course/certify/extract-token.ts'
 import { coloursOf } from '../../../src/grading/certify/issuer-settings.ts'
