@@ -2,8 +2,8 @@ import { expectedSeconds, totalSeconds } from './durations.ts'
 import type { Job } from './jobs.ts'
 import type { JobRecord } from './records.ts'
 
-/** On machines without records, each job is among the first once in this many days. */
-export const ROTATION_DAYS = 10
+/** On machines without records, each job is among the first once in this many days. A day's share fits into CI. */
+export const ROTATION_DAYS = 18
 
 const TIERS: Job['tier'][] = ['quick', 'core', 'rotating']
 const byTier = (a: Job, b: Job): number => TIERS.indexOf(a.tier) - TIERS.indexOf(b.tier)
