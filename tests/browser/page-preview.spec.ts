@@ -1,6 +1,7 @@
 import { expect, test, type Page } from './test.ts'
 import { AxeBuilder } from '@axe-core/playwright'
 import { openPanel, LESSON, openFile, openLesson, PHONE, replaceFile, servicesReady, SLOW } from './page.ts'
+import { clickInFrame } from './click-in-frame.ts'
 
 test.describe.configure({ timeout: 180_000 })
 
@@ -91,12 +92,16 @@ test('[V1] [V2] a service\u2019s own page: styles, scripts, forms, live connecti
   await expect(
     page.getByText('Not loaded, because the preview can only reach the lab: https://cdn.example.com/x.js'),
   ).toBeVisible()
-  await frame(page).getByRole('textbox').fill('sencha')
-  await frame(page).getByRole('button', { name: 'Order' }).click()
-  await expect(page.getByText('"sencha"')).toBeVisible(SLOW)
+  const tea = frame(page).getByRole('textbox')
+  await clickInFrame(tea)
+  await expect(page.locator('iframe[title^="Page of the lab"]')).toBeFocused()
+  await tea.fill('sencha')
+  await expect(tea).toHaveValue('sencha')
+  await clickInFrame(frame(page).getByRole('button', { name: 'Order' }))
+  await expect(page.getByRole('tabpanel', { name: 'Preview' })).toContainText('"sencha"', SLOW)
   await expect(address(page)).toHaveValue('http://orders:8001/seen')
   await page.getByRole('button', { name: 'Back', exact: true }).click()
-  await frame(page).getByRole('link', { name: 'Health' }).click()
+  await clickInFrame(frame(page).getByRole('link', { name: 'Health' }))
   await expect(page.locator('pre').filter({ hasText: '"status": "ok"' })).toBeVisible(SLOW)
   const { violations } = await new AxeBuilder({ page })
     .withTags(['wcag2a', 'wcag2aa', 'wcag22aa', 'best-practice'])

@@ -1,5 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
+import { clickInFrame } from './page.ts'
+import { clickInFrame } from './click-in-frame.ts'
 
 /**
  * Tests the preview's frame with scripted services: anything that a page may try in it, without waiting for the
@@ -59,7 +61,7 @@ for (const [name, body, arrives] of [
 ] as const) {
   test(`[V2] ${name} goes to the address in the preview`, async ({ page }) => {
     await show(page, { 'GET /': html(body), ...about })
-    await frame(page).getByRole('button', { name: 'Go' }).click()
+    await clickInFrame(frame(page).getByRole('button', { name: 'Go' }))
     await expect(frame(page).getByRole('heading', { name: 'About' })).toBeVisible()
     await expect(address(page)).toHaveValue(`http://orders:8001${arrives}`)
     await page.getByRole('button', { name: 'Back', exact: true }).click()
@@ -79,7 +81,7 @@ test('[V2] a way out that cannot be followed is said, with the way back; what lo
   await show(page, {
     'GET /': html("<button onclick=\"window['loc' + 'ation'].href = 'data:text/html,<h1>Elsewhere</h1>'\">Go</button>"),
   })
-  await frame(page).getByRole('button', { name: 'Go' }).click()
+  await clickInFrame(frame(page).getByRole('button', { name: 'Go' }))
   await expect(page.getByText('The page has gone elsewhere')).toBeVisible()
   await page.getByRole('button', { name: 'Back to orders:8001/' }).click()
   await expect(frame(page).getByRole('heading', { name: 'Start' })).toBeVisible()
@@ -189,7 +191,7 @@ test('[V3] a site\u2019s storage and cookies live as long as the preview, each o
   await expect(out(page)).toHaveText(
     'before:null/0/theme=dark after:tea1theme=dark; seen=1 then:theme=dark; seen=1; user=ann ',
   )
-  await frame(page).getByRole('link', { name: 'Again' }).click()
+  await clickInFrame(frame(page).getByRole('link', { name: 'Again' }))
   await expect(out(page)).toContainText('before:oolong/1/')
   expect((await page.evaluate(() => window.asked!)).findLast((sent) => sent.startsWith('GET / '))).toContain(
     'Cookie: theme=dark; seen=1; id=secret; user=ann\r\n',
