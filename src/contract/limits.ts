@@ -96,6 +96,3 @@ export const TEST_LIMITS = { memory: LIMITS.memory, ticks: 2_000_000, output: LI
  * end everything.
  */
 export const JUDGE_LIMITS = { memory: LIMITS.judgeMemory, ticks: 2_000_000, output: 4_000_000 }
-
-/** Part of an exit's `detail` if the process was killed at its memory limit. python/faultline/program/exit.py has it too. */
-export const OUT_OF_MEMORY = 'reached its memory limit'

@@ -136,7 +136,7 @@ export type ProcessInput =
   | { kind: 'fault'; id: string; spec: BrokerFault }
   | { kind: 'fault_over'; id: string }
   /** For the platform of a function: an environment that it has started is gone, without having been told to end. */
-  | { kind: 'environment_gone'; name: string; code: number; cause: string; detail: string }
+  | { kind: 'environment_gone'; name: string; code: number; cause: string; outOfMemory: boolean }
 
 export type ProcessOutput =
   /** `loopback`: listens on 127.0.0.1 only, where no other machine can connect. */
@@ -194,7 +194,7 @@ export type ProcessOutput =
   | { kind: 'samples'; text: string }
   /** A fault inside a broker took effect. */
   | { kind: 'hit'; id: string; fd?: number; effect: string }
-  | { kind: 'exit'; code: number; cause: 'exit' | 'error' | 'limit'; detail: string }
+  | { kind: 'exit'; code: number; cause: 'exit' | 'error' | 'limit'; detail: string; outOfMemory?: boolean }
 
 /**
  * What runs in an environment of a function: its service's command, unless `argv` is given, with further variables.

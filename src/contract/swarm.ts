@@ -81,6 +81,8 @@ export const violationSchema = z.object({
   message: z.string(),
   /** The event that shows it, if there is one. */
   seq: z.nullable(z.number()),
+  /** An invariant's request got the expected status, but another body. */
+  wrongBody: z.optional(z.literal(true)),
 })
 export type Violation = z.infer<typeof violationSchema>
 

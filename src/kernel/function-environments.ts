@@ -51,7 +51,7 @@ function startOne(k: Kernel, platform: number, { name, start }: Extract<Asked, {
     ({ execution, exitCode }) => execution && !execution.dismissed && exitCode === null,
   ).length
   if (count >= LIMITS.allEnvironments) {
-    give(k, platform, { kind: 'environment_gone', name, code: 0, cause: FULL_LAB, detail: '' })
+    give(k, platform, { kind: 'environment_gone', name, code: 0, cause: FULL_LAB, outOfMemory: false })
     return
   }
   const known = processes.findIndex((process) => process.name === name && process.execution)

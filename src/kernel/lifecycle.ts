@@ -20,7 +20,6 @@ import { processSpec } from './process-spec.ts'
 import { giveVolumes } from './volumes.ts'
 import type { ProcessState, State } from './state.ts'
 import type { EventOf } from '../contract/events.ts'
-import { OUT_OF_MEMORY } from '../contract/limits.ts'
 
 /** Compose's grace period between SIGTERM and SIGKILL. */
 const STOP_GRACE = 10_000
@@ -176,7 +175,7 @@ function begin(k: Kernel, p: number): void {
  * Ends a process. Its code no longer runs, and its sockets are closed as the system would close them (FIN, or RST if
  * there are unread bytes). If the service has more steps to run, the next one follows; otherwise the container ends.
  */
-export function exit(k: Kernel, p: number, code: number, cause: Cause, detail: string): void {
+export function exit(k: Kernel, p: number, code: number, cause: Cause, detail: string, outOfMemory = false): void {
   const process = processAt(k, p)
   const ran = process.phase === 'running'
   const service = serviceFor(k, process)
@@ -212,14 +211,14 @@ export function exit(k: Kernel, p: number, code: number, cause: Cause, detail: s
   }
   process.fds.clear()
   process.inbox = []
-  if (service.function) environmentOver(k, p, { code, cause, detail })
+  if (service.function) environmentOver(k, p, { code, cause, outOfMemory })
   if (next !== null) {
     process.phase = 'running'
     process.program = next
     schedule(k, k.state.now, { kind: 'next', p, generation: process.generation })
     return
   }
-  if (process.pod && ran) onContainerExit(k, process, code, cause === 'limit' && detail.includes(OUT_OF_MEMORY))
+  if (process.pod && ran) onContainerExit(k, process, code, outOfMemory)
   if (delay !== null) {
     process.restarting = true
     process.spawnToken = schedule(k, k.state.now + delay, { kind: 'spawn', p, token: k.state.nextSeq })
@@ -293,7 +292,7 @@ export function dismiss(k: Kernel, p: number, why: string): void {
  * Called when a process of a function has ended. A platform takes its environments with it, and hears of the end of
  * each of them.
  */
-function environmentOver(k: Kernel, p: number, how: { code: number; cause: string; detail: string }): void {
+function environmentOver(k: Kernel, p: number, how: { code: number; cause: string; outOfMemory: boolean }): void {
   const { name, execution } = processAt(k, p)
   if (execution) {
     if (!execution.dismissed) give(k, execution.platform, { kind: 'environment_gone', name, ...how })

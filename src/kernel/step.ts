@@ -242,7 +242,14 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       return
     case 'exit':
       writes.flushAll()
-      exit(k, p, output.code, process.stopping ? 'stop' : output.cause, output.detail)
+      exit(
+        k,
+        p,
+        output.code,
+        process.stopping ? 'stop' : output.cause,
+        output.detail,
+        !process.stopping && output.outOfMemory === true,
+      )
       return
     default:
       writes.flush(output.fd)

@@ -41,7 +41,6 @@ import { SavedMemory } from './saved-memory.ts'
 import { Stacks } from './stacks.ts'
 import { VolumeCopy, type KnownFiles } from './volumes.ts'
 import { isSameWork, WorkReader } from './work.ts'
-import { OUT_OF_MEMORY } from '../contract/limits.ts'
 
 export interface ProcessLimits {
   /** Bytes of memory. */
@@ -431,7 +430,7 @@ export class PyodideProcess implements Process {
     const way = isOwn
       ? `Let it keep less at once, or raise its limit in ${this.spec.inPod ? 'its manifest' : 'compose.yaml'}`
       : 'Let it keep less at once: a page of rows, a part of a file, a cache with a bound'
-    return `${OUT_OF_MEMORY} of ${Math.round(allowed / 1024 ** 2)} MB, where a container is killed. ${way}`
+    return `reached its memory limit of ${Math.round(allowed / 1024 ** 2)} MB, where a container is killed. ${way}`
   }
 
   private isOverMemory(): boolean {
@@ -623,7 +622,10 @@ export class PyodideProcess implements Process {
 
   private tellEnd(code: string, detail: string): void {
     this.exited = true
-    this.outputs.push({ kind: 'problem', code, message: detail }, { kind: 'exit', code: 137, cause: 'limit', detail })
+    this.outputs.push(
+      { kind: 'problem', code, message: detail },
+      { kind: 'exit', code: 137, cause: 'limit', detail, ...(code === 'memory' && { outOfMemory: true }) },
+    )
   }
 }
 

@@ -37,7 +37,11 @@ export function toOutput(kind: string, number: number, payload: unknown): Proces
     }
     case 'exit': {
       const [cause, ...detail] = (payload as string).split('\n')
-      return { kind, code: number, cause: cause as 'exit' | 'error' | 'limit', detail: detail.join('\n') }
+      const how =
+        cause === 'memory'
+          ? ({ cause: 'limit', outOfMemory: true } as const)
+          : { cause: cause as 'exit' | 'error' | 'limit' }
+      return { kind, code: number, ...how, detail: detail.join('\n') }
     }
     default:
       throw new Error(`unknown output ${kind}`)

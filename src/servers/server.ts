@@ -109,7 +109,7 @@ export interface GoneEnvironment {
   name: string
   code: number
   cause: string
-  detail: string
+  outOfMemory: boolean
 }
 
 /**

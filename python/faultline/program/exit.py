@@ -32,7 +32,7 @@ def tell(error):
         message = machine.host.memory_full() or 'out of memory: the process reached its memory limit'
         error.args = (message,)
         report_exception(error)
-        return 137, 'limit', message
+        return 137, 'memory', message
     _print_exception(error)
     if isinstance(error, Stuck):
         return 137, 'limit', str(error)

@@ -179,9 +179,11 @@ function unrecovered({ after }: Played, baseline: Baseline | null): Violation[] 
 
 function failed({ probe, sent }: Played['probes'][number]): Violation[] {
   const why = mismatch(probe, sent)
-  return why === null
-    ? []
-    : [{ rule: 'invariant', subject: probe.name, message: `${probe.name}: ${why}`, seq: sent.outcome?.seq ?? null }]
+  if (why === null) return []
+  const { outcome } = sent
+  const violation = { subject: probe.name, message: `${probe.name}: ${why}`, seq: outcome?.seq ?? null }
+  const hasStatus = outcome?.kind === 'http.response' && outcome.status === probe.status
+  return [{ rule: 'invariant', ...violation, ...(hasStatus && { wrongBody: true }) }]
 }
 
 /** How an answer differs from what a probe expects, or null. */

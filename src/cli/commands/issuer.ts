@@ -8,13 +8,14 @@ import { plural } from '../../lib/plural.ts'
 import { badgeLine, findBadges } from '../../grading/certify/find-badges.ts'
 import { IssuerFolder, REGISTER } from '../../grading/certify/issuer-folder.ts'
 import { issuerSchema, readPicture } from '../../grading/certify/issuer-settings.ts'
-import { readJson, writeAtomically } from '../../grading/certify/json-file.ts'
+import { readJson } from '../../grading/certify/json-file.ts'
 import { askNewPassphrase, askPassphrase } from '../../grading/certify/passphrase.ts'
 import { hasRevokedKey, registerSchema, withBadges } from '../../grading/certify/register.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { say } from '../output/print.ts'
 import { plain } from '../../lib/terminal-text.ts'
+import { writeAtomic } from '../../node/system/files.ts'
 
 export interface NewIssuer {
   name: string
@@ -48,9 +49,8 @@ export async function newIssuer(dir: string, options: NewIssuer): Promise<number
   const [issue] = issuerSchema.safeParse(settings).error?.issues ?? []
   if (issue) throw new UsageError(`--${String(issue.path[0])}: ${issue.message}. See npx faultline issuer new --help.`)
   const passphrase = await askNewPassphrase()
-  await writeAtomically(file, stringify(settings))
-  for (const picture of [logo, signature])
-    if (picture) await writeAtomically(path.join(dir, picture.name), picture.bytes)
+  writeAtomic(file, stringify(settings))
+  for (const picture of [logo, signature]) if (picture) writeAtomic(path.join(dir, picture.name), picture.bytes)
   return addKey(await IssuerFolder.open(dir), passphrase)
 }
 

@@ -9,9 +9,10 @@ import { BITS, revokedIn, statusListOf } from '../../course/certify/status-list.
 import { plural } from '../../lib/plural.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { parseSettings, readBranding, type Branding, type IssuerSettings } from './issuer-settings.ts'
-import { jsonText, readJson, readText, writeAtomically } from './json-file.ts'
+import { jsonText, readJson, readText } from './json-file.ts'
 import { writePublicFolder } from './public-folder.ts'
 import { hasRevokedKey, registerSchema, withBadges, type Issued } from './register.ts'
+import { writeAtomic } from '../../node/system/files.ts'
 
 export const trustedIssuerSchema: z.ZodType<TrustedIssuer> = z.object({
   format: z.literal('faultline-issuer'),
@@ -116,7 +117,7 @@ export class IssuerFolder {
     const before = keys.at(-1)
     if (before) before.until ??= dateText(now)
     keys.push({ kid: `${this.settings.url}/keys/${keys.length + 1}.json`, jwk, from: dateText(now) })
-    await writeAtomically(path.join(this.dir, 'private', `${keys.length}.jwe`), locked, 0o600)
+    writeAtomic(path.join(this.dir, 'private', `${keys.length}.jwe`), locked, 0o600)
   }
 
   async signer(passphrase: string): Promise<Sign> {
@@ -146,8 +147,8 @@ export class IssuerFolder {
     const invalid = withBadges(register).filter((one) => one.revoked !== undefined || hasRevokedKey(one, trusted))
     const bits = [...this.#revokedBits, ...invalid.map(({ index }) => index)]
     const statusList = await sign(statusListOf(this.profile, bits, now))
-    await writeAtomically(path.join(dir, REGISTER), jsonText(register), 0o600)
-    await writeAtomically(path.join(dir, 'private/issuer.json'), jsonText(trusted), 0o600)
+    writeAtomic(path.join(dir, REGISTER), jsonText(register), 0o600)
+    writeAtomic(path.join(dir, 'private/issuer.json'), jsonText(trusted), 0o600)
     await writePublicFolder(
       path.join(dir, 'public'),
       this,

@@ -1,5 +1,4 @@
-import { mkdir, readFile, rename, writeFile } from 'node:fs/promises'
-import path from 'node:path'
+import { readFile } from 'node:fs/promises'
 import type * as z from 'zod'
 import { messageOf } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
@@ -32,10 +31,3 @@ export async function readJson<T>(file: string, schema: z.ZodType<T>, wayOut: st
 }
 
 export const jsonText = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
-
-/** Writes the whole file or nothing: a truncated register would lose what was issued. */
-export async function writeAtomically(file: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
-  await mkdir(path.dirname(file), { recursive: true })
-  await writeFile(`${file}.tmp`, content, { mode })
-  await rename(`${file}.tmp`, file)
-}

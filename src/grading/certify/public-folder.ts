@@ -1,8 +1,9 @@
 import { rm } from 'node:fs/promises'
 import path from 'node:path'
 import { encryptBadge, numberOf, publishedPath } from '../../course/certify/certificate-number.ts'
-import { jsonText, writeAtomically } from './json-file.ts'
+import { jsonText } from './json-file.ts'
 import { verifierPage, type PublicIssuer } from './verifier-page.ts'
+import { writeAtomic } from '../../node/system/files.ts'
 
 /** Writes everything that an issuer puts on the web. `tokens`: the badges that can be looked up by their numbers. */
 export async function writePublicFolder(
@@ -15,25 +16,24 @@ export async function writePublicFolder(
     trusted,
     branding: { logo },
   } = issuer
-  const write = (name: string, content: string | Uint8Array): Promise<void> =>
-    writeAtomically(path.join(dir, name), content)
+  const write = (name: string, content: string | Uint8Array): void => writeAtomic(path.join(dir, name), content)
   // Other verifiers fetch a badge's key from its `kid`, or from the key set. A revoked key must be in neither.
   const keys = []
   for (const [i, { kid, jwk, revoked }] of trusted.keys.entries()) {
     const key = { ...jwk, kid, alg: 'RS256', use: 'sig', iss: trusted.id }
     if (revoked === undefined) {
       keys.push(key)
-      await write(`keys/${i + 1}.json`, jsonText(key))
+      write(`keys/${i + 1}.json`, jsonText(key))
     } else await rm(path.join(dir, `keys/${i + 1}.json`), { force: true })
   }
-  await write('.well-known/jwks.json', jsonText({ keys }))
+  write('.well-known/jwks.json', jsonText({ keys }))
   // Without this file, GitHub Pages does not serve .well-known/.
-  await write('.nojekyll', '')
-  await write('issuer.json', jsonText(trusted))
-  await write('revoked.jwt', statusList)
-  if (logo) await write(`logo.${logo.extension}`, logo.bytes)
-  for (const token of tokens) await write(await publishedPath(await numberOf(token)), await encryptBadge(token))
+  write('.nojekyll', '')
+  write('issuer.json', jsonText(trusted))
+  write('revoked.jwt', statusList)
+  if (logo) write(`logo.${logo.extension}`, logo.bytes)
+  for (const token of tokens) write(await publishedPath(await numberOf(token)), await encryptBadge(token))
   const page = await verifierPage(issuer)
-  await write('verify.html', page)
-  await write('index.html', page)
+  write('verify.html', page)
+  write('index.html', page)
 }

@@ -15,6 +15,7 @@ import { CONNECT_ERRORS } from './socket-news.ts'
 import { close, dial, ephemeralPort } from './tcp-connection.ts'
 import { handshakeError } from './tls.ts'
 import { TLS_1_2, TLS_1_3, frameOf } from './tls-frames.ts'
+import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
 /**
  * The kernel's own HTTP client, for the learner's `http` commands and for health probes. Each request has its own
@@ -155,7 +156,7 @@ function resolve(k: Kernel, call: Call): void {
     call.host = published.service
     call.port = published.port
   } else if (isLoopback(call.host)) {
-    fail(k, call, `connection refused: no service publishes port ${call.port}${publishedPorts(k)}`)
+    fail(k, call, `${CALL_ERRORS.refused}: no service publishes port ${call.port}${publishedPorts(k)}`)
     return
   }
   // The name is looked up now, although the answer arrives after the round trip, so the order of the requests decides
@@ -214,9 +215,8 @@ export function onCallInput(k: Kernel, call: Call, input: ProcessInput): void {
     else if (conn) put(k, conn, call)
   } else if (input.kind === 'data') {
     if (call.tls && conn) onHandshake(k, conn, call)
-  } else if (input.kind === 'eof')
-    end(k, call, { ok: false, error: 'the connection was closed before the answer was complete' })
-  else if (input.kind === 'reset') end(k, call, { ok: false, error: 'the connection was reset' })
+  } else if (input.kind === 'eof') end(k, call, { ok: false, error: CALL_ERRORS.closed })
+  else if (input.kind === 'reset') end(k, call, { ok: false, error: CALL_ERRORS.reset })
 }
 
 function put(k: Kernel, conn: Conn, call: Call): void {
@@ -248,8 +248,8 @@ function onHandshake(k: Kernel, conn: Conn, call: Call): void {
 export function onCallTimeout(k: Kernel, call: Call): void {
   const ms = call.timeoutMs
   const conn = call.conn === null ? undefined : k.state.conns.get(call.conn)
-  if (conn?.phase === 'open') end(k, call, { ok: false, error: `timed out after ${ms} ms` })
-  else fail(k, call, `timed out after ${ms} ms ${call.conn === null ? 'resolving' : 'connecting'}`)
+  if (conn?.phase === 'open') end(k, call, { ok: false, error: `${CALL_ERRORS.clientTimeout} ${ms} ms` })
+  else fail(k, call, `${CALL_ERRORS.clientTimeout} ${ms} ms ${call.conn === null ? 'resolving' : 'connecting'}`)
 }
 
 /** Ends a call that failed before it became an exchange. */

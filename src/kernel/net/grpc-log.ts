@@ -11,6 +11,7 @@ import { emit, type Kernel } from '../kernel.ts'
 import { asideOf } from '../worked-on.ts'
 import type { Conn, GrpcCall, StreamBody } from './connection-state.ts'
 import { readSpans } from './otlp.ts'
+import { CALL_ERRORS, withLostRequest } from '../../contract/call-errors.ts'
 
 /** Writes gRPC calls to the log as the exchanges of HTTP that they are (SPEC N7). */
 
@@ -90,7 +91,7 @@ export function logFailure(k: Kernel, conn: Conn, call: GrpcCall, error: string)
   if (call.serverStream !== null) logRequest(k, conn, call)
   emit(k, 'http.failed', conn.ends[0].name, {
     ...partiesOf(conn, call),
-    error: call.isLogged ? error : `${error}; "${method} ${path}" had not arrived`,
+    error: call.isLogged ? error : withLostRequest(error, `${method} ${path}`),
     aside: call.isLogged ? undefined : { sent, work },
   })
 }
@@ -103,6 +104,6 @@ export function whyCancelled(k: Kernel, call: GrpcCall): string {
   const ms = Number(timeout.slice(0, -1)) * (UNITS[timeout.slice(-1)] ?? Number.NaN)
   const waited = (k.state.now - call.exchange.sent) / MS
   return waited >= ms - 1
-    ? `the caller timed out after ${Math.round(waited)} ms (DEADLINE_EXCEEDED)`
-    : 'the caller cancelled the call (CANCELLED)'
+    ? `${CALL_ERRORS.callerTimeout} ${Math.round(waited)} ms (DEADLINE_EXCEEDED)`
+    : CALL_ERRORS.callerCancelled
 }

@@ -23,6 +23,7 @@ import type { Conn, GrpcCall, Http2State, Segment } from './connection-state.ts'
 import { carriesSpans, keep, logFailure, logRequest, logResponse, newBody, whyCancelled } from './grpc-log.ts'
 import { forget, judge, passOn, toCaller } from './grpc-proxy.ts'
 import { deliverInstead } from './tcp-transmission.ts'
+import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
 /**
  * Reads gRPC as it crosses the wire (SPEC N7). A caller's frames are read as they leave, because it gives up a call
@@ -169,7 +170,7 @@ export function responseFramesArrived(
 }
 
 function readResponse(k: Kernel, conn: Conn, call: GrpcCall, frame: Frame, headers: Headers, sent: Ns): void {
-  if (frame.type === RST_STREAM) fail(k, conn, call, `the server reset the call with error ${uint32In(frame.payload)}`)
+  if (frame.type === RST_STREAM) fail(k, conn, call, `${CALL_ERRORS.serverReset} ${uint32In(frame.payload)}`)
   if (!call.isOver && (frame.type === HEADERS || frame.type === DATA)) {
     call.responded ??= sent
     if (frame.type === HEADERS) call.responseHeaders = [...call.responseHeaders, ...headers].slice(-MOST_HEADERS)

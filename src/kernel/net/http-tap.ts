@@ -22,6 +22,7 @@ import { failCalls, framesArrived, releaseCall, responseFramesArrived } from './
 import { isSpanExport, readSpans } from './otlp.ts'
 import { deliverData, deliverFin, send } from './tcp-transmission.ts'
 import { endTls, handshakeError, stripHandshake } from './tls.ts'
+import { CALL_ERRORS, withLostRequest } from '../../contract/call-errors.ts'
 
 /**
  * Reads HTTP as it crosses the wire (SPEC N2), where segments arrive: requests at the server's end, answers at the
@@ -79,7 +80,7 @@ export function responseArrived(k: Kernel, conn: Conn, segment: Segment): void {
 /** Handles a FIN at the caller: it ends a body without a length, and fails any other exchange. */
 export function callerSawEnd(k: Kernel, conn: Conn): void {
   if (finish(conn.http.res) === 'end') complete(k, conn)
-  failExchanges(k, conn, 'the connection was closed before the answer was complete')
+  failExchanges(k, conn, CALL_ERRORS.closed)
   deliverFin(k, conn, 1)
 }
 
@@ -353,7 +354,7 @@ export function failExchanges(k: Kernel, conn: Conn, error: string): void {
   if (open.length > 0 || unsent !== null) k.state.abandoned.add(conn.id)
   for (const exchange of open) failed(k, conn, exchange.id, error)
   if (unsent !== null)
-    failed(k, conn, k.state.nextExchange++, `${error}; "${unsent}" had not arrived`, {
+    failed(k, conn, k.state.nextExchange++, withLostRequest(error, unsent), {
       sent,
       work: workSentAt(conn, sent),
     })

@@ -2,6 +2,7 @@ import type { ProcessInput } from '../../contract/process.ts'
 import type { SocketNews } from '../../contract/sockets.ts'
 import type { Kernel } from '../kernel.ts'
 import type { Conn } from './connection-state.ts'
+import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
 /** Reports to the outside end of a connection what has reached it. */
 export function tellSocket(k: Kernel, conn: Conn, input: ProcessInput): void {
@@ -30,7 +31,7 @@ function newsOf(k: Kernel, socket: number, input: ProcessInput): SocketNews | nu
 }
 
 export const CONNECT_ERRORS: Record<string, string> = {
-  ECONNREFUSED: 'connection refused',
-  ETIMEDOUT: 'timed out connecting',
+  ECONNREFUSED: CALL_ERRORS.refused,
+  ETIMEDOUT: CALL_ERRORS.connectTimeout,
   EHOSTUNREACH: 'no route to host',
 }

@@ -15,6 +15,7 @@ import { freeWindow, arrivalOf, deliver, flush, newPipe, retransmit, sendFin } f
 import { linkOf } from './link.ts'
 import { canReach } from './outside-reach.ts'
 import { newTls } from './tls.ts'
+import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
 /** Linux gives up an address on its own network after three unanswered ARP requests. */
 const UNREACHABLE_AFTER = 3 * SECOND
@@ -263,12 +264,7 @@ export function onRetransmit(k: Kernel, conn: Conn, dir: Side): void {
  * Closes one side in good order: FIN after the sent data. Data that still arrives is answered with an RST. As on Linux,
  * closing with unread bytes is a reset.
  */
-export function close(
-  k: Kernel,
-  conn: Conn,
-  side: Side,
-  why = 'the caller closed the connection before the answer',
-): void {
+export function close(k: Kernel, conn: Conn, side: Side, why: string = CALL_ERRORS.callerClosed): void {
   const end = conn.ends[side]
   if (end.state === 'dead') return
   if (hasUnread(k, conn, side)) {
@@ -280,12 +276,7 @@ export function close(
 }
 
 /** Sends an RST at once and drops unsent data. */
-export function abort(
-  k: Kernel,
-  conn: Conn,
-  side: Side,
-  why = 'the caller reset the connection before the answer',
-): void {
+export function abort(k: Kernel, conn: Conn, side: Side, why: string = CALL_ERRORS.callerReset): void {
   const end = conn.ends[side]
   if (end.state === 'dead') return
   if (conn.phase === 'open') sendRst(k, conn, side, `reset by ${end.name}`)
@@ -356,7 +347,7 @@ export function endReset(k: Kernel, conn: Conn, side: Side, errno: Errno, detail
   conn.pipes[other(side)].held = []
   conn.pipes[other(side)].heldBytes = 0
   deliver(k, conn, side, { kind: 'reset', fd: end.fd, errno })
-  leave(k, conn, side, errno === 'ETIMEDOUT' ? 'the connection timed out' : 'the connection was reset')
+  leave(k, conn, side, errno === 'ETIMEDOUT' ? CALL_ERRORS.connectionTimeout : CALL_ERRORS.reset)
 }
 
 /** Ends a connection in the middle because of a fault. */

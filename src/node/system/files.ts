@@ -7,10 +7,10 @@ export const sha256 = (data: string | Uint8Array): string => createHash('sha256'
 export const sha256File = (file: string): string => sha256(fs.readFileSync(file))
 
 /** Writes to a temporary name and renames it, so that a stopped set-up never leaves half a file. */
-export function writeAtomic(file: string, data: string | Uint8Array): void {
+export function writeAtomic(file: string, data: string | Uint8Array, mode = 0o666): void {
   fs.mkdirSync(path.dirname(file), { recursive: true })
   const temp = `${file}.${process.pid}.${randomBytes(3).toString('hex')}.tmp`
-  fs.writeFileSync(temp, data)
+  fs.writeFileSync(temp, data, { mode })
   fs.renameSync(temp, file)
 }
 

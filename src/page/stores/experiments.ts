@@ -4,7 +4,7 @@ import { messageOf } from '../../lib/error-message.ts'
 import { textOf } from './contract.ts'
 import type { ProjectFiles } from './files.ts'
 import type { ExperimentTools } from './ports.ts'
-import type { RunStore } from './run/state.ts'
+import { isLive, type RunStore } from './run/state.ts'
 import type { WorkspaceStore } from './workspace.ts'
 
 interface Outcome {
@@ -87,7 +87,7 @@ export function createExperiments(workspace: WorkspaceStore, run: RunStore, tool
       set({ running: file, lines: [], outcome: null, problem: '' })
       try {
         const { status, start } = run.getState()
-        if (status !== 'running' && status !== 'paused') await start()
+        if (!isLive({ status })) await start()
         const outcome = await tools.run(textIn(file), file, run, (line) => set({ lines: [...get().lines, line] }))
         set({ outcome: { ...outcome, file, runId: run.getState().runId } })
       } catch (error) {

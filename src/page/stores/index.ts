@@ -37,7 +37,7 @@ export { type Enlargeable, type LogSource, type Sheet, type UiState } from './ui
 export { chosenPlace, type RuntimeChoice } from './runtime-choice.ts'
 
 export type { HeldBack } from './run/reload-plan.ts'
-export { isSkipping, isStarting, type RunState, type Speed } from './run/state.ts'
+export { isLive, isSkipping, isStarting, type RunState, type Speed } from './run/state.ts'
 export { fetchWhole, headerOf, send as sendIntoLab, type LabRequest, type WholeAnswer } from './browse/http.ts'
 export { openWebSocket, type LabWebSocket } from './browse/websocket.ts'
 export type { Dial } from './browse/sockets.ts'

@@ -13,7 +13,7 @@ import { editsOf, type ProjectFiles } from './files.ts'
 import { onChange } from './follow-runs.ts'
 import type { StorePorts } from './ports.ts'
 import { createProblemReader } from './problems.ts'
-import type { RunStore } from './run/state.ts'
+import { isLive, type RunStore } from './run/state.ts'
 import { canEdit, type WorkspaceStore } from './workspace.ts'
 
 /** How long (ms) a list of packages must stay unchanged before it is read, so that half a name raises no question. */
@@ -187,8 +187,7 @@ function follow(project: Project, load: () => Promise<PackageInstaller>, timers:
         stops.push(stop)
       })
     const { status, summary, start, warm } = run.getState()
-    const isWanted =
-      status === 'running' || status === 'paused' || (status === 'ended' && summary?.reason !== 'stopped')
+    const isWanted = isLive({ status }) || (status === 'ended' && summary?.reason !== 'stopped')
     // Warming reads the lab again, which tells the editor about the packages.
     await (isWanted ? start() : warm())
   }

@@ -18,6 +18,8 @@ export interface Found {
   file: string
   line: number
   message: string
+  /** Set if the process has ended without giving a reason. */
+  exitCode?: number
 }
 
 /**
@@ -72,6 +74,7 @@ function withEvent(found: Found[], event: LabEvent): Found[] {
         code: EXIT,
         file: '',
         line: 1,
+        ...(detail === '' && { exitCode: event.code }),
         message: `exit code ${event.code}${detail === '' ? '' : `, ${detail}`}`,
       },
     ]
@@ -155,7 +158,11 @@ export function serviceFailures(
   })
 }
 
-function kindOf({ process, code, message }: Found, found: readonly Found[], lab: Lab | null): FailureKind | null {
+function kindOf(
+  { process, code, message, exitCode }: Found,
+  found: readonly Found[],
+  lab: Lab | null,
+): FailureKind | null {
   if (code === 'port' || code === 'host') return 'cannot be reached'
   // The program never returned to its event loop, or ran out of memory.
   if (
@@ -172,9 +179,9 @@ function kindOf({ process, code, message }: Found, found: readonly Found[], lab:
   // A pod with ports may be a Job, or have an init container. If it should have stayed, its status says so.
   const isJob =
     service?.ports.length === 0 || (lab?.cluster !== undefined && (!service || service.workload !== undefined))
-  const isWell = isJob && message === 'exit code 0'
+  const hasSucceeded = isJob && exitCode === 0
   // If an error is already marked in the code, it explains the exit.
-  return isWell || found.some((problem) => problem.process === process && problem.code !== EXIT)
+  return hasSucceeded || found.some((problem) => problem.process === process && problem.code !== EXIT)
     ? null
     : 'ended by itself'
 }

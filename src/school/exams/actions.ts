@@ -26,7 +26,7 @@ export async function actionsOf(db: Db, sitting: Sitting, from = 0): Promise<Tim
 }
 
 /**
- * [SC33] Takes news of a running sitting, and returns the sitting as it is then. If it throws a HttpError, it has written
+ * [SC33] Takes news of a running sitting, and returns the sitting as it is then. If it throws an HttpError, it has written
  * nothing.
  */
 export async function receive(db: Db, sitting: Sitting, plan: Plan, news: News, wall: number): Promise<Sitting> {

@@ -11,7 +11,7 @@ import { examsOf, supervised } from './overview.ts'
 import type { Sitting } from './tables.ts'
 
 /**
- * Locks the caller's sitting and acts on it, unless it is over. `act` returns a HttpError instead of throwing it, so that
+ * Locks the caller's sitting and acts on it, unless it is over. `act` returns an HttpError instead of throwing it, so that
  * what it has written is kept.
  */
 async function whileRunning(

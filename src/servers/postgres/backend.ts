@@ -1,4 +1,4 @@
-import { errorIn, rowsIn, Frames, queryMessage, type FramesState } from './frames.ts'
+import { errorIn, rowsIn, Frames, queryMessage, firstColumn, type FramesState } from './frames.ts'
 import type { Node } from './disk.ts'
 import { Libraries, type Loaded } from './libraries.ts'
 import type { MemoryImage, Own, ServerMemory, Share } from './memory.ts'
@@ -358,7 +358,7 @@ export class Backend {
     await this.#work(() => this.#commands())
     const error = errorIn(output)
     if (error !== null) throw new StatementError(error)
-    return rowsIn(output).map(([first = '']) => first)
+    return firstColumn(rowsIn(output))
   }
   /** Whether it has somebody to whom it can write. */
   #isConnected = false

@@ -132,3 +132,5 @@ export function startupMessage(settings: Record<string, string>): Uint8Array {
   message.set(body, 8)
   return message
 }
+
+export const firstColumn = (rows: string[][]): string[] => rows.map(([first = '']) => first)

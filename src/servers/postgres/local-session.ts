@@ -1,5 +1,5 @@
 import type { Backend } from './backend.ts'
-import { asksForRows, copyMessages, errorIn, rowsIn, queryMessage, startupMessage } from './frames.ts'
+import { asksForRows, copyMessages, errorIn, rowsIn, queryMessage, startupMessage, firstColumn } from './frames.ts'
 import type { PostgresServer } from './server.ts'
 
 interface SessionOptions {
@@ -44,7 +44,7 @@ export class LocalSession {
 
   /** Does the same, but returns only the first column. */
   async run(sql: string): Promise<string[]> {
-    return (await this.query(sql)).map(([first = '']) => first)
+    return firstColumn(await this.query(sql))
   }
 
   async close(): Promise<void> {

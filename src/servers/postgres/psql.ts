@@ -3,6 +3,7 @@ import { EntryPointError } from './entry-point.ts'
 import { LocalSession } from './local-session.ts'
 import type { PostgresServer } from './server.ts'
 import { splitScript, type ScriptPart } from './sql-script.ts'
+import { firstColumn } from './frames.ts'
 
 /** What psql is to run: the text of `-c`, a file, or its standard input. */
 export type PsqlInput = { command: string } | { file: string } | { script: string }
@@ -184,7 +185,7 @@ class Psql {
     try {
       const result = await this.#session!.query(sql, rows)
       this.#terminal.print(result)
-      return result.map(([first = '']) => first)
+      return firstColumn(result)
     } catch (error) {
       this.#terminal.log(`${place}ERROR:  ${messageOf(error)}\n`)
       return null

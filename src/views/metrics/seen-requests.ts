@@ -1,6 +1,7 @@
 import type { Ns } from '../../lib/time.ts'
 import type { Span, TracesView } from '../reducers/index.ts'
 import { isServiceCall } from './service-calls.ts'
+import { callErrorOf } from '../../contract/call-errors.ts'
 
 /** A request that has ended, as the network saw it: plain data for another thread. */
 export interface SeenRequest {
@@ -41,7 +42,7 @@ function seen(
     status,
     error:
       error !== null
-        ? /^(gave up|timed out)/.test(error) || /time/i.test(error)
+        ? callErrorOf(error)?.cause === 'timed out'
           ? 'timeout'
           : 'connection_error'
         : status !== null && status >= 500

@@ -11,6 +11,12 @@ import { plural } from '../../lib/plural.ts'
 import { busText } from './bus/event-text.ts'
 import { bytesText, countText, durationText, msText, whoText, withSeconds } from './units.ts'
 
+/** The beginnings of descriptions that only repeat the event's kind. Narrow rows hide them. */
+export const KIND_PREFIXES: Partial<Record<LabEvent['kind'], string>> = {
+  'process.blocked': 'event loop blocked ',
+  'process.unhealthy': 'unhealthy: ',
+}
+
 /** Describes a fault with units: "3 s latency", "HTTP 503", "30 % loss". */
 export function faultText(spec: FaultSpec): string {
   switch (spec.type) {
@@ -202,7 +208,7 @@ function wordsOf(event: LabEvent): string {
     case 'process.healthy':
       return 'healthy'
     case 'process.unhealthy':
-      return `unhealthy: ${event.detail}`
+      return `${KIND_PREFIXES[event.kind]}${event.detail}`
     case 'process.exit':
       return `${exitWord(event.cause)} with code ${event.code}${event.detail ? `: ${event.detail}` : ''}`
     case 'stdout':
@@ -213,7 +219,7 @@ function wordsOf(event: LabEvent): string {
     case 'eval':
       return event.outcome === 'more' ? 'the code continues' : firstLine(event.text) || 'done'
     case 'process.blocked':
-      return `event loop blocked for ${durationText(event.t - event.since)} by ${event.what}${event.file ? ` (${event.file}${event.line ? `:${event.line}` : ''})` : ''}`
+      return `${KIND_PREFIXES[event.kind]}for ${durationText(event.t - event.since)} by ${event.what}${event.file ? ` (${event.file}${event.line ? `:${event.line}` : ''})` : ''}`
     case 'net.listen':
       return `listens on port ${event.port}`
     case 'net.unlisten':

@@ -5,6 +5,7 @@ import { keepCluster, noCluster, takePod, type ClusterView } from './pods.ts'
 import { reducer, type View } from './reducer.ts'
 import { durationText, withSeconds } from './units.ts'
 import { noTraffic, record, type Traffic } from './traffic.ts'
+import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
 type ProcessState = 'starting' | 'ready' | 'healthy' | 'unhealthy' | 'stopped' | 'crashed'
 
@@ -320,7 +321,7 @@ function takeConnection(state: TopologyView, event: LabEvent): void {
 }
 
 /** Describes a caller that closed a connection before it was established. */
-export const gaveUp = (waited: Ns): string => `gave up connecting after ${durationText(waited)}`
+export const gaveUp = (waited: Ns): string => `${CALL_ERRORS.gaveUpConnecting} ${durationText(waited)}`
 
 function fail(link: LinkView, t: Ns, text: string): void {
   link.lastError = { t, text: withSeconds(text) }

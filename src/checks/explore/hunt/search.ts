@@ -30,8 +30,7 @@ const MARGIN = SECOND / 2
  * invariant with a wrong body has another cause than one whose request fails.
  */
 function causeOf(violation: Violation): string {
-  const isWrongBody = violation.rule === 'invariant' && violation.message.includes(' returned ')
-  return signatureOf(violation).replaceAll(/(?<=[/-])\d+\b/g, 'N') + (isWrongBody ? ' (body)' : '')
+  return signatureOf(violation).replaceAll(/(?<=[/-])\d+\b/g, 'N') + (violation.wrongBody ? ' (body)' : '')
 }
 
 /** Runs seed after seed, and reports each new way of failing with the shortest run that it finds for it. */

@@ -11,7 +11,7 @@ import { DEFAULT_EPOCH, editsOf, isSame, type FileEdits, type LabEvent, type Ns,
 import { onChange } from '../follow-runs.ts'
 import type { StorePorts } from '../ports.ts'
 import type { Replay } from '../run/request.ts'
-import type { RunState } from '../run/state.ts'
+import { isLive, type RunState } from '../run/state.ts'
 import { createRun, type RunControl } from '../run/index.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import { Checkpoints, type WhyReplayed } from './checkpoints.ts'
@@ -361,7 +361,7 @@ export class Session {
   #steer(): void {
     const { phase, goal } = this.#state
     const { status, pace } = this.run.store.getState()
-    if (status !== 'running' && status !== 'paused') return
+    if (!isLive({ status })) return
     if (phase === 'hands-off' && status === 'paused' && this.#now >= goal) return void this.#end()
     if (phase === 'catching-up' && this.#now >= goal) return this.#enter('running')
     if (phase === 'running' && this.#now >= this.#inputs.plan.limit) return this.#handIn()

@@ -9,6 +9,7 @@ import {
   useLessonStores,
   useRun,
   useWorkspace,
+  isLive,
 } from '../../stores/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd, Mark } from '../design/index.ts'
@@ -25,7 +26,7 @@ export function CheckBar() {
   const command = useCommand()
   const { id } = useLesson()
   const isRunning = useChecks((checks) => checks.status === 'running')
-  const isLive = useRun((run) => run.status === 'running' || run.status === 'paused')
+  const live = useRun(isLive)
   const hasChecks = useCheckCount() > 0
   const isEdited = useWorkspace((workspace) => workspace.files !== workspace.start && workspace.isEdited())
   const isPassed = usePassed()
@@ -38,7 +39,7 @@ export function CheckBar() {
       )}
       <div className={styles.bar}>
         <Button
-          variant={!isPassed && (isLive || isEdited) ? 'primary' : 'secondary'}
+          variant={!isPassed && (live || isEdited) ? 'primary' : 'secondary'}
           isDisabled={isRunning || !hasChecks}
           onPress={() => command('check')}
         >

@@ -1,5 +1,5 @@
 import { readmeRequest } from '../../../contract/readme-request.ts'
-import { countOf, PANELS, pastMoment, type LessonStores, type PanelId } from '../../stores/index.ts'
+import { countOf, PANELS, pastMoment, isLive, type LessonStores, type PanelId } from '../../stores/index.ts'
 import { goToHeading } from '../course/headings.ts'
 import { tell, toast } from '../design/index.ts'
 import { armedIdOf, armedIn } from '../workbench/active-faults.ts'
@@ -47,8 +47,7 @@ function toReach({ ui, run }: LessonStores): void {
     return
   backToNow()
   if (source.kind === 'check') tell('That check’s lab has ended. The link acts on your own lab.')
-  else if (run.getState().status === 'running' || run.getState().status === 'paused')
-    tell('This lab cannot go back in time. The link acts on it as it is now.')
+  else if (isLive(run.getState())) tell('This lab cannot go back in time. The link acts on it as it is now.')
 }
 
 /** Returns the log up to the moment in view. */

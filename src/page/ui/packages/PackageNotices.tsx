@@ -1,7 +1,7 @@
 import { lazy, Suspense, useEffect, useRef, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand/react'
 import { NOT_IN_COURSE, type Installation, type PackageProblem } from '../../../contract/packages.ts'
-import { useLessonStores, useRun, useUi } from '../../stores/index.ts'
+import { useLessonStores, useRun, useUi, isLive } from '../../stores/index.ts'
 import type { PackagePrompt, PackagesStore } from '../../stores/packages.ts'
 import { Button, InlineCode, tell } from '../design/index.ts'
 import { Notice } from '../workbench/Notice.tsx'
@@ -55,7 +55,7 @@ function Installer({
 }) {
   const { install, cancel, dismiss } = packages.getState()
   const isStartHeld = useStore(packages, (state) => state.isStartHeld)
-  const isLive = useRun(({ status }) => status === 'running' || status === 'paused')
+  const live = useRun(isLive)
   const [isListing, setListing] = useState(false)
   const first = useFocusIf(prompt.kind === 'question' && prompt.isRequested)
   const begin = () => void install().then((done) => done && announce(done))
@@ -103,8 +103,8 @@ function Installer({
   return (
     <Notice title={`Install ${listOf(prompt.names)} from ${prompt.index}?`} actions={actions}>
       This page will download {them} and {their} dependencies
-      {isStartHeld ? ', then start the lab' : isLive ? ', then restart the lab' : ''}. Until then, importing {them}{' '}
-      fails with “No module named”, or gives the sandbox’s version.
+      {isStartHeld ? ', then start the lab' : live ? ', then restart the lab' : ''}. Until then, importing {them} fails
+      with “No module named”, or gives the sandbox’s version.
     </Notice>
   )
 }

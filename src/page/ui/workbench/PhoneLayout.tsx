@@ -6,6 +6,7 @@ import {
   useRun,
   useStarting,
   useUi,
+  isLive,
   type LessonStores,
   type Sheet,
 } from '../../stores/index.ts'
@@ -111,17 +112,17 @@ function RunItem() {
   const command = useCommand()
   const status = useRun((run) => run.status)
   const starting = useStarting()
-  const isLive = status === 'running' || status === 'paused'
-  const Icon = isLive ? Square : Play
+  const live = isLive({ status })
+  const Icon = live ? Square : Play
   return (
     <button
       type="button"
       className={classes(styles.item, styles.run)}
       disabled={starting}
-      onClick={() => command(isLive ? 'stop' : 'run')}
+      onClick={() => command(live ? 'stop' : 'run')}
     >
-      <Icon aria-hidden="true" fill={isLive ? 'currentColor' : 'none'} />
-      {starting ? 'Starting…' : isLive ? 'Stop' : 'Run'}
+      <Icon aria-hidden="true" fill={live ? 'currentColor' : 'none'} />
+      {starting ? 'Starting…' : live ? 'Stop' : 'Run'}
     </button>
   )
 }

@@ -1,5 +1,5 @@
 import { Play, RotateCw, Square } from 'lucide-react'
-import { useRun, useStarting, useUi } from '../../stores/index.ts'
+import { useRun, useStarting, useUi, isLive } from '../../stores/index.ts'
 import { useCommand } from './commands/use-command.ts'
 import { Button, IconButton, Tooltip } from '../design/index.ts'
 import styles from './Header.module.css'
@@ -7,30 +7,30 @@ import styles from './Header.module.css'
 export function RunControls() {
   const command = useCommand()
   const status = useRun((run) => run.status)
-  const isLive = status === 'running' || status === 'paused'
+  const live = isLive({ status })
   const starting = useStarting()
   const showSheet = useUi((ui) => ui.showSheet)
   const run = () => {
     command('run')
     // Enlarged code would hide the lab as it starts.
-    if (!isLive) showSheet('panels')
+    if (!live) showSheet('panels')
   }
   return (
     <div className={styles.controls} role="group" aria-label="Lab">
-      {isLive && (
+      {live && (
         <IconButton label="Stop the lab" keys="Ctrl+." size="sm" variant="secondary" onPress={() => command('stop')}>
           <Square fill="currentColor" />
         </IconButton>
       )}
-      <Tooltip text={isLive ? 'Run again from the start' : 'Run the lab'} keys={isLive ? undefined : 'Ctrl+S'}>
+      <Tooltip text={live ? 'Run again from the start' : 'Run the lab'} keys={live ? undefined : 'Ctrl+S'}>
         <Button
           size="sm"
-          variant={isLive ? 'secondary' : 'primary'}
-          icon={isLive ? <RotateCw /> : <Play />}
+          variant={live ? 'secondary' : 'primary'}
+          icon={live ? <RotateCw /> : <Play />}
           isDisabled={starting}
           onPress={run}
         >
-          {starting ? 'Starting…' : isLive ? 'Run again' : 'Run'}
+          {starting ? 'Starting…' : live ? 'Run again' : 'Run'}
         </Button>
       </Tooltip>
     </div>

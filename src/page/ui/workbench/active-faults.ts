@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import type { SavedFault } from '../../stores/contract.ts'
-import { useRun, type RunState } from '../../stores/index.ts'
+import { useRun, isLive, type RunState } from '../../stores/index.ts'
 import { faults, type FaultView } from '../../../views/reducers/faults.ts'
 import { useMoment, useView } from './time/moment.ts'
 
@@ -10,9 +10,9 @@ import { useMoment, useView } from './time/moment.ts'
 export function useArmedFaults(): readonly FaultView[] {
   const moment = useMoment()
   const view = useView(faults, moment)
-  const isLive = useRun((run) => run.status === 'running' || run.status === 'paused')
+  const live = useRun(isLive)
   const last = useRef<readonly FaultView[]>([])
-  const armed = isLive && moment.source.kind !== 'check' ? [...view.armed.values()] : []
+  const armed = live && moment.source.kind !== 'check' ? [...view.armed.values()] : []
   if (armed.length !== last.current.length || armed.some(({ armedSeq }, i) => armedSeq !== last.current[i]!.armedSeq))
     last.current = armed
   return last.current

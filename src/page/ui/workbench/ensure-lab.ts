@@ -1,5 +1,5 @@
 import type { SavedRequest } from '../../../contract/lesson.ts'
-import { isStarting, type LessonStores } from '../../stores/index.ts'
+import { isStarting, isLive, type LessonStores } from '../../stores/index.ts'
 import { runAgain } from './commands/run-commands.ts'
 import { tell, toast, toastUntil } from '../design/index.ts'
 import { whenUp } from './wait-for-service.ts'
@@ -9,7 +9,7 @@ type Stores = Pick<LessonStores, 'run'>
 /** Starts the lab if it is not running, so that every action on it works. */
 function startIfDown({ run }: Stores): void {
   const state = run.getState()
-  if (!isStarting(state) && state.status !== 'running' && state.status !== 'paused') void runAgain(run.getState, tell)
+  if (!isStarting(state) && !isLive(state)) void runAgain(run.getState, tell)
 }
 
 /** Sends a request into the running lab, whatever state its service is in. */

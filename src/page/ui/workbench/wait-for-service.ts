@@ -1,7 +1,7 @@
 import { ENDPOINTS_LAG } from '../../../contract/cluster.ts'
 import { SECOND } from '../../../lib/time.ts'
 import { isReloading } from '../../stores/run/reload-plan.ts'
-import { isStarting, type LessonStores, type RunState } from '../../stores/index.ts'
+import { isStarting, isLive, type LessonStores, type RunState } from '../../stores/index.ts'
 
 const LONGEST_START = 30 * SECOND
 
@@ -29,7 +29,7 @@ export function whenUp({ run }: Pick<LessonStores, 'run'>, service: string, sett
 
 function reachOf(state: RunState, service: string): Reach {
   if (isStarting(state)) return 'later'
-  if (state.status !== 'running' && state.status !== 'paused') return 'never'
+  if (!isLive(state)) return 'never'
   if (service !== '' && isReloading(state.reload, state.events, state.clock.now)) return 'later'
   const isOwn = state.lab?.services.some(({ name, workload }) => name === service && !workload) ?? false
   if (!isOwn && service !== '' && state.lab?.cluster) return isClusterUp(state, service) ? 'now' : 'later'

@@ -1,5 +1,5 @@
 import { PLATFORM_PORT } from '../../../contract/functions.ts'
-import { LIMITS, OUT_OF_MEMORY } from '../../../contract/limits.ts'
+import { LIMITS } from '../../../contract/limits.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import { isoSecond } from '../../../lib/calendar.ts'
 import { SECOND } from '../../../lib/time.ts'
@@ -66,13 +66,12 @@ function variablesOf(
 }
 
 /** What the platform hears of an environment whose process has ended by itself. */
-export function goneNews({ runtimes }: Host, { name: environment, code, cause, detail }: GoneEnvironment): News {
+export function goneNews({ runtimes }: Host, { name: environment, code, outOfMemory }: GoneEnvironment): News {
   runtimes.delete(environment)
-  const isMemory = cause === 'limit' && detail.includes(OUT_OF_MEMORY)
   return {
     environment,
     kind: 'gone',
-    outcome: isMemory ? 'memory' : 'exit',
-    detail: `Runtime exited ${isMemory ? 'with error: signal: killed' : code === 0 ? 'without providing a reason' : `with error: exit status ${code}`}`,
+    outcome: outOfMemory ? 'memory' : 'exit',
+    detail: `Runtime exited ${outOfMemory ? 'with error: signal: killed' : code === 0 ? 'without providing a reason' : `with error: exit status ${code}`}`,
   }
 }

@@ -1,6 +1,7 @@
 import type { ContainerAction } from '../../../contract/cluster.ts'
 import type { Container, ContainerProbe, LifecycleHandler } from '../../../contract/kubernetes.ts'
 import { containerOf, portOf, type Running } from './worker.ts'
+import { callErrorOf } from '../../../contract/call-errors.ts'
 
 type Handler = Pick<ContainerProbe, 'exec' | 'httpGet' | 'tcpSocket'>
 
@@ -33,12 +34,14 @@ export function failureOf(r: Running, handler: Handler, error: string): string {
   const status = /^status (\d+)$/.exec(error)?.[1]
   if (status) return `HTTP probe failed with statuscode: ${status}`
   const address = `${r.pod.status!.podIP}:${action.port}`
-  const cause = error.includes('refused')
-    ? `dial tcp ${address}: connect: connection refused`
-    : error.includes('timed out')
-      ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
-      : error.includes('reset')
-        ? 'read: connection reset by peer'
-        : 'EOF'
+  const kind = callErrorOf(error)?.cause
+  const cause =
+    kind === 'refused'
+      ? `dial tcp ${address}: connect: connection refused`
+      : kind === 'timed out'
+        ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+        : kind === 'reset'
+          ? 'read: connection reset by peer'
+          : 'EOF'
   return action.kind === 'http' ? `Get "http://${address}${action.path}": ${cause}` : cause
 }

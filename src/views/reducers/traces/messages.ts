@@ -17,12 +17,12 @@ export function takeBus(state: TracesView, event: BusEvent): void {
       return deliver(state, event)
     case 'bus.ack':
       if (event.outcome === 'commit') return settle(state, event.from, event)
-      if (event.outcome !== 'progress') finish(state, event, UNWANTED[event.outcome] ?? null)
+      if (event.outcome !== 'progress') finish(state, event, UNWANTED[event.outcome] ?? null, UNWANTED[event.outcome])
       return
     case 'bus.requeue':
-      return finish(state, event, event.reason)
+      return finish(state, event, event.reason, 'requeued')
     case 'bus.dead':
-      return finish(state, event, `dead-lettered: ${event.reason}`)
+      return finish(state, event, `dead-lettered: ${event.reason}`, 'dead-lettered')
     case 'bus.drop':
       return lose(state, event)
   }
@@ -91,9 +91,10 @@ function finish(
   state: TracesView,
   event: Exclude<BusEvent, { kind: 'bus.produce' | 'bus.deliver' }>,
   error: string | null,
+  errorWord?: string,
 ): void {
   const span = state.messages.get(keyOf(event))?.readers.get(event.queue)
-  if (span) end(state, span, event, error)
+  if (span) end(state, span, event, error, errorWord)
 }
 
 /** Handles a message that was removed without an ack. That matters only if no reader has had it. */

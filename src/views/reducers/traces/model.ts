@@ -1,6 +1,7 @@
 import type { Ns } from '../../../lib/time.ts'
 import type { Carried, Inbound } from '../parent-request.ts'
 import type { View } from '../reducer.ts'
+import { callErrorOf } from '../../../contract/call-errors.ts'
 
 /** A call over HTTP, or a message over a bus to one of its readers. */
 export interface Span {
@@ -29,6 +30,8 @@ export interface Span {
   /** The status of a gRPC call. `status` is then the HTTP status that means the same. */
   grpcStatus?: string
   error: string | null
+  /** The error in a word or two, if the kind of the event that ended it gives one. */
+  errorWord?: string
   /** The fault that responded in place of the service. */
   fault: string | null
   /** The span that the service exported for it, if any (OpenTelemetry). */
@@ -105,9 +108,6 @@ export type Outcome = 'waiting' | 'ok' | 'failed' | 'gave up'
 
 export function outcomeAt(span: Span, now: Ns): Outcome {
   if (!isOver(span, now)) return 'waiting'
-  if (span.error !== null) return gaveUp(span) ? 'gave up' : 'failed'
+  if (span.error !== null) return callErrorOf(span.error)?.byCaller ? 'gave up' : 'failed'
   return span.status !== null && span.status >= 500 ? 'failed' : 'ok'
 }
-
-/** Whether the kernel's message says that the caller itself ended the connection. */
-const gaveUp = ({ error }: Span): boolean => error !== null && /^(the caller |gave up |timed out )/.test(error)

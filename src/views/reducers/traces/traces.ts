@@ -8,6 +8,7 @@ import { exportSpans } from './exported.ts'
 import { takeBus } from './messages.ts'
 import type { Span, TracesView } from './model.ts'
 import { begin, causeOf, end, goOn, place, take, workOn } from './tree.ts'
+import { splitLostRequest } from '../../../contract/call-errors.ts'
 
 /**
  * Builds the tree of all calls and messages of a run, each below the one that caused it. The data comes from the
@@ -115,7 +116,8 @@ function disconnect(state: TracesView, event: EventOf<'net.refused' | 'net.close
   if (!opened) return
   state.opened.delete(event.conn)
   const { span, isEstablished } = opened
-  if (event.kind !== 'net.close') end(state, span, event, event.detail)
+  if (event.kind !== 'net.close')
+    end(state, span, event, event.detail, event.kind === 'net.reset' ? 'reset' : 'refused')
   else if (isEstablished) take(state, span)
   else end(state, span, event, gaveUp(event.t - span.start))
 }
@@ -177,8 +179,7 @@ function respond(state: TracesView, event: EventOf<'http.response'>): void {
 function fail(state: TracesView, event: EventOf<'http.failed'>): void {
   const { from, to, conn, exchange, request, seq, t, aside } = event
   const start = aside?.sent ?? t
-  const error = withSeconds(event.error)
-  const lost = LOST.exec(error)
+  const { error, request: lost } = splitLostRequest(withSeconds(event.error))
   const span =
     state.exchanges.get(exchange) ??
     state.asked.get(request ?? '') ??
@@ -186,13 +187,10 @@ function fail(state: TracesView, event: EventOf<'http.failed'>): void {
     place(state, begin(state, 'call', { from, to }, { seq, start }), causeOf(state, from, start, { aside }))
   state.opened.delete(conn)
   if (!state.exchanges.has(exchange)) carry(state.carried, conn, span.id, start)
-  if (lost && span.name === '') span.name = lost[2]!
+  if (lost !== null && span.name === '') span.name = lost
   leave(state, event)
-  end(state, span, event, lost?.[1] ?? error)
+  end(state, span, event, error)
 }
-
-/** Matches the kernel's message about a request that was lost with its connection. The message names the request. */
-const LOST = /^(.*); "([^"]+)" had not arrived$/s
 
 function leave(state: TracesView, { exchange, request }: { exchange: number; request?: string | undefined }): void {
   state.exchanges.delete(exchange)

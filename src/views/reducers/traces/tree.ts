@@ -52,11 +52,18 @@ export function take(state: TracesView, span: Span): void {
 const siblings = (state: TracesView, { parent }: Span): Span[] =>
   parent === null ? state.roots : state.spans[parent]!.children
 
-export function end(state: TracesView, span: Span, { t, seq }: { t: Ns; seq: number }, error: string | null): void {
+export function end(
+  state: TracesView,
+  span: Span,
+  { t, seq }: { t: Ns; seq: number },
+  error: string | null,
+  errorWord?: string,
+): void {
   if (span.end !== null) return
   span.end = t
   span.endSeq = seq
   span.error = error
+  if (errorWord !== undefined) span.errorWord = errorWord
   state.ended.push(span)
   const work = workOf(state, span).get(span.to)
   if (work) close(work, span.id, t)

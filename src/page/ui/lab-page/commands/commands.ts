@@ -8,6 +8,7 @@ import {
   PANELS,
   PANEL_KEYS,
   PANEL_TITLES,
+  isLive,
   type AppStores,
   type LessonStores,
   type PanelId,
@@ -50,7 +51,7 @@ export function commandsOf(app: AppStores, stores: LessonStores, page: PageActio
 
 function lab({ run, shared }: LessonStores, page: PageActions): Command[] {
   const { status, start } = run.getState()
-  const live = status === 'running' || status === 'paused'
+  const live = isLive({ status })
   return [
     // Learners press Ctrl+S after an edit. It must not end the run that shows the effect of the edit.
     {
@@ -89,7 +90,7 @@ function lab({ run, shared }: LessonStores, page: PageActions): Command[] {
 function time(stores: LessonStores, page: PageActions): Command[] {
   const { run, ui } = stores
   const { status, left, setSpeed } = run.getState()
-  const live = status === 'running' || status === 'paused'
+  const live = isLive({ status })
   return [
     {
       id: 'pause',

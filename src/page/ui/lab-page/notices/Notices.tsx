@@ -1,7 +1,7 @@
 import { lazy, Suspense } from 'react'
 import { editsOf } from '../../../../contract/files.ts'
 import { UPDATED } from '../../../../lib/site-update.ts'
-import { useAppStores, useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
+import { useAppStores, useLessonStores, useRun, useUi, useWorkspace, isLive } from '../../../stores/index.ts'
 import { useServiceFailures } from '../../editor/use-markers.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Button, InlineCode } from '../../design/index.ts'
@@ -23,9 +23,7 @@ export function Notices() {
   const hasWorkspaceNotices = useHasWorkspaceNotices()
   const hasWentBack = useRun(({ left }) => left.length > 0)
   const { shared, sitting } = useLessonStores()
-  const hasCluster = useRun(
-    ({ began, status }) => began?.lab.cluster !== undefined && (status === 'running' || status === 'paused'),
-  )
+  const hasCluster = useRun(({ began, status }) => began?.lab.cluster !== undefined && isLive({ status }))
   return (
     <div className={styles.notices} {...{ [NOTICES]: '' }}>
       {hasWorkspaceNotices && (
@@ -188,9 +186,7 @@ function RunEnded() {
 }
 
 function ComposeChanged() {
-  const isStale = useRun(
-    (run) => run.stale && (run.status === 'running' || run.status === 'paused') && run.problems.length === 0,
-  )
+  const isStale = useRun((run) => run.stale && isLive(run) && run.problems.length === 0)
   const command = useCommand()
   if (!isStale) return null
   return (

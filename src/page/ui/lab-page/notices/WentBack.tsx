@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { useLessonStores, useRun, useUi, type LeftRun } from '../../../stores/index.ts'
+import { useLessonStores, useRun, useUi, isLive, type LeftRun } from '../../../stores/index.ts'
 import { clockText } from '../../../../views/reducers/index.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Button } from '../../design/index.ts'
@@ -14,9 +14,9 @@ export function WentBack() {
   const left = useLeftRun()
   const [dismissed, dismiss] = useState<LeftRun | null>(null)
   const { run, ui } = useLessonStores()
-  const isLive = useRun(({ status }) => status === 'running' || status === 'paused')
+  const live = useRun(isLive)
   const isShown = useUi(({ source }) => source.kind === 'left')
-  if (left === null || left.run === dismissed || !isLive) return null
+  if (left === null || left.run === dismissed || !live) return null
   const { run: other, difference } = left
   const show = () => {
     if (difference === null) return

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import type { TableChoice } from '../../../../contract/inspection.ts'
 import { databaseWrites } from '../../../../views/reducers/index.ts'
-import { isSkipping, useLessonStores, useRun } from '../../../stores/index.ts'
+import { isSkipping, useLessonStores, useRun, isLive } from '../../../stores/index.ts'
 import { useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { nextReading, NO_READING, tableKey, type Reading } from './readings.ts'
 
@@ -33,12 +33,12 @@ export function useReadings(
 ): (server: string) => Reading {
   const { run } = useLessonStores()
   const runId = useRun((state) => state.runId)
-  const isLive = useRun((state) => (state.status === 'running' || state.status === 'paused') && !isSkipping(state))
+  const live = useRun((state) => isLive(state) && !isSkipping(state))
   const { latest } = useWholeView(databaseWrites, moment)
   const [entries, setEntries] = useState<ReadonlyMap<string, Entry>>(new Map())
   const entryOf = (server: string) => (entries.get(server)?.runId === runId ? entries.get(server) : undefined)
 
-  const [due] = (isLive && moment.source.kind === 'run' ? servers : [])
+  const [due] = (live && moment.source.kind === 'run' ? servers : [])
     .flatMap((server): Occasion[] => {
       const write = moment.events[latest.get(server) ?? -1]
       const wish = `${refreshes} ${tableKey(choiceOf(server))}`

@@ -3,8 +3,9 @@ import type { LabEvent } from '../../../../contract/events.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { clockText, describe, whoText } from '../../../../views/reducers/index.ts'
 import { classes, Mark } from '../../design/index.ts'
-import { kindWord, meaningOf, saidByKind } from './groups.ts'
+import { kindWord, meaningOf } from './groups.ts'
 import styles from './EventsPanel.module.css'
+import { KIND_PREFIXES } from '../../../../views/reducers/describe.ts'
 
 export const rowId = (seq: number): string => `event-${seq}`
 
@@ -27,7 +28,7 @@ export const EventRow = memo(
   }) {
     const meaning = meaningOf(event)
     const text = escapeBidi(describe(event))
-    const said = saidByKind(event.kind, text)
+    const said = KIND_PREFIXES[event.kind] ?? ''
     return (
       <div
         id={rowId(event.seq)}

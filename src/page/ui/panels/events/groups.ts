@@ -53,17 +53,6 @@ export function groupOf(kind: EventKind): Group {
 /** Returns the kind as a word: http.request becomes "request". */
 export const kindWord = (kind: EventKind): string => kind.slice(kind.indexOf('.') + 1)
 
-/**
- * Returns the beginning of an event's text that only repeats its kind. Narrow rows hide it, but screen readers still
- * read it.
- */
-export const saidByKind = (kind: EventKind, text: string): string =>
-  kind === 'process.blocked'
-    ? (/^event loop blocked /.exec(text)?.[0] ?? '')
-    : kind === 'process.unhealthy'
-      ? (/^unhealthy: /.exec(text)?.[0] ?? '')
-      : ''
-
 export function meaningOf(event: LabEvent): Meaning | null {
   switch (event.kind) {
     case 'http.response':

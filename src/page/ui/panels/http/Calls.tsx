@@ -10,6 +10,7 @@ import {
   type ExchangeLookup,
 } from '../../../../views/reducers/index.ts'
 import styles from './Responses.module.css'
+import { splitLostRequest } from '../../../../contract/call-errors.ts'
 
 const SHOWN = 20
 
@@ -49,15 +50,12 @@ const ofCall = (call: Exchange): CallLine => ({
   t: call.request.t,
 })
 
-/** The kernel's message about a request that was lost with its connection. It contains the request. */
-const LOST = /^(.*); "([^"]+)" had not arrived$/s
-
 /**
  * `isOver`: the exchange has ended. A connection that is still open is then one that the service keeps, for example to
  * a broker.
  */
 function ofAttempt({ conn, seq, from, to, t, ended, error, established }: Attempt, isOver: boolean): CallLine {
-  const lost = LOST.exec(error ?? '')
+  const lost = splitLostRequest(error ?? '')
   const isKept = isOver && established && ended === null
   return {
     key: `c${conn} ${seq}`,
@@ -66,10 +64,11 @@ function ofAttempt({ conn, seq, from, to, t, ended, error, established }: Attemp
     seq,
     t,
     failed: error !== null,
-    what: lost?.[2] ?? (isKept ? 'connection' : established ? 'request' : 'connect'),
-    result: lost
-      ? `did not arrive: ${lost[1]}`
-      : (error ?? (ended !== null ? 'closed unused' : isKept ? 'open' : established ? 'in flight' : 'connecting')),
+    what: lost.request ?? (isKept ? 'connection' : established ? 'request' : 'connect'),
+    result:
+      lost.request !== null
+        ? `did not arrive: ${lost.error}`
+        : (error ?? (ended !== null ? 'closed unused' : isKept ? 'open' : established ? 'in flight' : 'connecting')),
     // If a request used an older connection, its start time is unknown.
     took: ended === null || ended === t ? null : ended - t,
   }

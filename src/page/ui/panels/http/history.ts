@@ -10,6 +10,7 @@ import {
   type View,
 } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
+import { callErrorOf } from '../../../../contract/call-errors.ts'
 
 /** A request that the learner sent, as it appears in the log. */
 export interface SentRequest {
@@ -73,7 +74,5 @@ export const outcomeText = (outcome: Outcome): string =>
  */
 export function outcomeWord(outcome: Outcome): string {
   if (outcome.kind === 'answered') return String(outcome.status)
-  return outcome.kind === 'waiting'
-    ? 'waiting'
-    : (/\b(refused|reset|timed out|closed)\b/.exec(outcome.error)?.[0] ?? outcome.error)
+  return outcome.kind === 'waiting' ? 'waiting' : (callErrorOf(outcome.error)?.cause ?? outcome.error)
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useRun, useStarting } from '../../../stores/index.ts'
+import { useRun, useStarting, isLive } from '../../../stores/index.ts'
 import { EmptyState, Skeleton, InlineCode } from '../../design/index.ts'
 
 /**
@@ -20,7 +20,7 @@ export function NothingYet({
   const starting = useStarting()
   const failure = useRun((state) => state.failure)
   if (starting) return <Skeleton lines={4} label="The lab is starting" />
-  if (meanwhile !== undefined && (status === 'running' || status === 'paused'))
+  if (meanwhile !== undefined && isLive({ status }))
     return (
       <EmptyState icon={icon} title={title}>
         {meanwhile}

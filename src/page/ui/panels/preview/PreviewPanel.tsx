@@ -3,7 +3,7 @@ import { useId, useLayoutEffect, useRef } from 'react'
 import { useStore } from 'zustand/react'
 import type { StoreApi } from 'zustand/vanilla'
 import { addressesOf } from '../../../stores/addresses.ts'
-import { useLessonStores, useRun, type LessonStores, type RunState } from '../../../stores/index.ts'
+import { useLessonStores, useRun, isLive, type LessonStores, type RunState } from '../../../stores/index.ts'
 import { DEFAULT_EPOCH } from '../../../../contract/run.ts'
 import { MS } from '../../../../lib/time.ts'
 import { bytesText } from '../../../../views/reducers/index.ts'
@@ -40,7 +40,7 @@ export function PreviewPanel() {
   const browser = useBrowser()
   const state = useStore(browser)
   const services = addressesOf(useRun((run) => run.lab))
-  const running = useRun((run) => run.status === 'running' || run.status === 'paused')
+  const running = useRun(isLive)
   const paused = useRun((run) => run.status === 'paused')
   const list = useId()
   const first = suggestions(services)[0] ?? ''

@@ -1,5 +1,5 @@
 import { memo, useState } from 'react'
-import { useLessonStores, useRun, type LogSource } from '../../../stores/index.ts'
+import { useLessonStores, useRun, isLive, type LogSource } from '../../../stores/index.ts'
 import styles from './TimeBar.module.css'
 
 /** The seed: the same files, seed and commands give the same run. It can be changed while nothing runs. */
@@ -9,12 +9,7 @@ export const SeedField = memo(function SeedField({ source }: { source: LogSource
   const status = useRun((state) => state.status)
   const [typed, setTyped] = useState<string | null>(null)
   const fixed =
-    shared !== null ||
-    sitting !== undefined ||
-    status === 'running' ||
-    status === 'paused' ||
-    status === 'starting' ||
-    source.kind === 'check'
+    shared !== null || sitting !== undefined || isLive({ status }) || status === 'starting' || source.kind === 'check'
   if (fixed) {
     return (
       <p className={styles.seed} title="Runs with the same files, seed and actions are identical">

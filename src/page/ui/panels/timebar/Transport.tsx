@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play, RedoDot } from 'lucide-react'
 import type { Pace } from '../../../../contract/commands.ts'
 import { memo } from 'react'
-import { useLessonStores, useRun, useStarting, type Speed } from '../../../stores/index.ts'
+import { useLessonStores, useRun, useStarting, isLive, type Speed } from '../../../stores/index.ts'
 import { IconButton } from '../../design/index.ts'
 import { toEvent } from '../../workbench/time/next-event.ts'
 import styles from './TimeBar.module.css'
@@ -20,7 +20,7 @@ export const Transport = memo(function Transport({ live, isOfCheck }: { live: bo
   const status = useRun((state) => state.status)
   const starting = useStarting()
   const chosen = useRun((state) => state.speed)
-  const going = status === 'running' || status === 'paused'
+  const going = isLive({ status })
   // If the services can go back to the moment in view, time continues from there.
   const canGoOn = useRun((state) => state.canGoBack) && !isOfCheck
   const play = () => {

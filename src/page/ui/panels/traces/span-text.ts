@@ -1,6 +1,7 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { durationText, isOver, outcomeAt, statusText, type Span } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
+import { callErrorOf } from '../../../../contract/call-errors.ts'
 
 /** Returns the meaning of a span's result, which is shown as a shape and a colour beside the word. */
 export function meaningAt(span: Span, now: Ns): Meaning | null {
@@ -16,11 +17,7 @@ export function resultWord(span: Span, now: Ns): string {
   const outcome = outcomeAt(span, now)
   if (outcome === 'waiting') return span.kind === 'message' ? 'at work' : 'waiting'
   if (outcome === 'gave up') return 'gave up'
-  if (span.error !== null)
-    return (
-      /\b(refused|reset|closed|sent back|rejected|given up|dead-lettered|not running)\b/.exec(span.error)?.[0] ??
-      'failed'
-    )
+  if (span.error !== null) return span.errorWord ?? callErrorOf(span.error)?.cause ?? 'failed'
   return span.status === null ? 'done' : (span.grpcStatus ?? String(span.status))
 }
 

@@ -1,4 +1,4 @@
-import type { LessonStores } from '../../../stores/index.ts'
+import { isLive, type LessonStores } from '../../../stores/index.ts'
 
 /** Runs the lab again with the present files, unless it is stopped. A start that is under way has to finish first. */
 export async function restartIfRunning(run: LessonStores['run']): Promise<void> {
@@ -13,5 +13,5 @@ export async function restartIfRunning(run: LessonStores['run']): Promise<void> 
   }
   const { status, runId, start } = run.getState()
   // A project that has been closed has no run id.
-  if (runId !== '' && (status === 'running' || status === 'paused')) await start()
+  if (runId !== '' && isLive({ status })) await start()
 }

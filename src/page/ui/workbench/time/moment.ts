@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
-import { useLessonStores, useRun, useViewedLog, type LogSource } from '../../../stores/index.ts'
+import { useLessonStores, useRun, useViewedLog, isLive, type LogSource } from '../../../stores/index.ts'
 import { countAt, fold, keptStates, type Fold, type Reducer, type View } from '../../../../views/reducers/index.ts'
 import { useViewPosition } from './InTurn.tsx'
 
@@ -110,7 +110,7 @@ export function useLabStatus({ live, source }: Pick<Moment, 'live' | 'source'>):
   const { shared } = useLessonStores()
   const status = useRun((run) => run.status)
   const canGoBack = useRun((run) => run.canGoBack)
-  const running = status === 'running' || status === 'paused'
+  const running = isLive({ status })
   const isOfCheck = source.kind === 'check'
   return useMemo(() => {
     const reason = isOfCheck
