@@ -27,7 +27,7 @@ import { processAt, serviceFor, type Kernel } from './kernel.ts'
 import { exit, runNext, spawn, start } from './lifecycle.ts'
 import type { KernelEvent } from './state.ts'
 import { showWaiting } from './output-rate-limit.ts'
-import { finishSlow, stepProcess, unhold } from './step.ts'
+import { finishSlow, stepProcess, unhold } from './step-process.ts'
 
 /** Runs one kernel event and its effects. Returns a promise only if a process or the outside world needs real time. */
 export function dispatch(k: Kernel, event: KernelEvent): void | Promise<void> {

@@ -2,7 +2,7 @@
 export { World, type Budget, type WorldOptions } from './world.ts'
 export type { Checkpoint } from './checkpoint.ts'
 export type { LogMark } from './log.ts'
-export { arrivesAt } from './net/delay.ts'
+export { arrivesAt } from './net/delay-packets.ts'
 export type { KernelEvent, State } from './state.ts'
 
 export { canonicalEvent, canonicalJson } from './canonical-json.ts'

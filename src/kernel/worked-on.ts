@@ -1,7 +1,7 @@
 import type { Aside, WorkedOn } from '../contract/events.ts'
 import type { Work } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
-import { realTime } from './faults/clock.ts'
+import { realTime } from './faults/clock-skew.ts'
 import type { Kernel } from './kernel.ts'
 import type { Conn } from './net/connection-state.ts'
 import type { ProcessState } from './state.ts'

@@ -4,7 +4,7 @@ import type { SourceProblem } from '../contract/lab.ts'
 import type { OutsideWorld } from '../contract/world.ts'
 import { catalogueOf, type CataloguePart } from '../course/lesson/catalogue.ts'
 import { BUILT_IN_LESSONS, readCourse, type Course, type CourseLesson } from '../course/lesson/course.ts'
-import { isFile, isFolder } from '../course/lesson/disk.ts'
+import { isFile, isFolder } from '../course/lesson/lesson-folders.ts'
 import { loadLesson, loadWorld, type LessonOnDisk } from '../course/lesson/load.ts'
 import {
   fullName,
@@ -15,7 +15,7 @@ import {
   suggestionFor,
   type Library,
   type Named,
-} from '../course/lesson/names.ts'
+} from '../course/lesson/lesson-names.ts'
 import { listed } from '../lab/problems.ts'
 import { UsageError } from '../contract/usage-error.ts'
 

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { isFile } from '../course/lesson/disk.ts'
+import { isFile } from '../course/lesson/lesson-folders.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { didYouMean, findLesson, findPart, openCourse, placeIn, type LessonLocation } from './find-lessons.ts'
 

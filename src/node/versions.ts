@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { BUILT_IN_LESSONS, readCourse } from '../course/lesson/course.ts'
-import { PREFIX } from '../course/lesson/names.ts'
+import { PREFIX } from '../course/lesson/lesson-names.ts'
 import { listFiles } from './system/files.ts'
 import { sourcesOf } from './system/imports.ts'
 

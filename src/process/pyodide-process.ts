@@ -11,7 +11,7 @@ import type {
 import { SIGNALS, type Signal } from '../contract/signals.ts'
 import type { Ns } from '../lib/time.ts'
 import { removeFunctions } from './abandoned-stacks.ts'
-import { Chance } from './chance.ts'
+import { Chance } from './random-state.ts'
 import { hasRunner, isServed, pythonCommandOf } from './command-line.ts'
 import { fillEntropy, type EntropyState } from './entropy.ts'
 import {

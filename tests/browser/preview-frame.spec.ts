@@ -1,6 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
-import { clickInFrame } from './page.ts'
 import { clickInFrame } from './click-in-frame.ts'
 
 /**

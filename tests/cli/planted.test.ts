@@ -59,7 +59,7 @@ describe('faultline swarm --verify finds chance that is planted', () => {
   it.each([
     [
       'a clock of the host in the kernel',
-      'src/kernel/step.ts',
+      'src/kernel/step-process.ts',
       "emit(k, 'process.ready', process.name, { port })",
       "emit(k, 'process.ready', process.name, { port: port + Date.now() % 997 })",
       'process.ready',

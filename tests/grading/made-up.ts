@@ -1,7 +1,7 @@
 import { utimesSync } from 'node:fs'
 import path from 'node:path'
 import { onTestFinished } from 'vitest'
-import { readClass, type Class, type ClassInputs } from '../../src/grading/class.ts'
+import { readClass, type Class, type ClassInputs } from '../../src/grading/read-class.ts'
 import { problemText } from '../../src/node/errors.ts'
 import { UsageError } from '../../src/contract/usage-error.ts'
 import { folder } from '../cli/faultline.ts'

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { examIn } from '../../src/school/exams/deal.ts'
+import { examIn } from '../../src/school/exams/draw-exam.ts'
 import { settleAll } from '../../src/school/exams/end.ts'
 import { submit } from '../../src/school/submissions/enqueue.ts'
 import { siteCourse } from '../../src/publish/site/course.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { WORK_LIMITS, type Saved } from '../../src/contract/school-learner.ts'
 import { Exchange } from '../../src/page/app/school/exchange.ts'
-import { Follower } from '../../src/page/app/school/follow.ts'
+import { Follower } from '../../src/page/app/school/sync-work.ts'
 import { WorkSync } from '../../src/page/app/lms/work-sync.ts'
 import { replaceDraft } from '../../src/page/stores/persist/replace-draft.ts'
 import type { LessonProgress, SettingsStorage } from '../../src/page/stores/ports.ts'

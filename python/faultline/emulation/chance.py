@@ -1,6 +1,6 @@
 """The random data of a program before it begins: the state of `random`, seeded when its process is created (SPEC T3).
 
-The process's JavaScript side (src/process/chance.ts) checks whether the program has used it.
+The process's JavaScript side (src/process/random-state.ts) checks whether the program has used it.
 """
 
 import functools

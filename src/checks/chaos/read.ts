@@ -6,7 +6,7 @@ import { readSource, type Path, type Source } from './parse-source.ts'
 import { STRATEGIES, type Activity, type Experiment, type Provider, type Strategies } from './experiment.ts'
 import { FUNCTIONS, readFaultArguments } from './built-in-functions.ts'
 import { converted } from './python-values.ts'
-import { isSeconds, MAX_SECONDS, slips, wrongArgument } from './typos.ts'
+import { isSeconds, MAX_SECONDS, slips, wrongArgument } from './argument-typos.ts'
 import { substitute } from './substitute.ts'
 import { wrongTolerance } from './tolerance.ts'
 

@@ -7,7 +7,7 @@ import { letSettle } from './cluster-rules.ts'
 import { commandsAfter, commandsOf, type Deviation } from './decisions.ts'
 import { lastLook, type Played } from './play-scenario.ts'
 import { kubectlCommands, type Scenario } from './scenario.ts'
-import type { Trace } from './trace.ts'
+import type { Trace } from './causal-trace.ts'
 
 interface BranchPlan {
   scenario: Scenario

@@ -1,6 +1,6 @@
 import type { WorldCommand } from '../../contract/commands.ts'
 import { nsToMs, type Ns } from '../../lib/time.ts'
-import { dependents, type Entry } from './trace.ts'
+import { dependents, type Entry } from './causal-trace.ts'
 
 /** One departure from the undisturbed run, made after `position` kernel events. */
 export type Deviation = { position: number; t: Ns; words: string } &

@@ -7,7 +7,7 @@ import { digestOf } from './state-digest.ts'
 import { StartPoint, type ExploreDeps } from './start-point.ts'
 import type { Schedule } from './schedule.ts'
 import { findViolations, recordBaseline, pastOf, type Baseline } from './baseline.ts'
-import { Trace, type Entry } from './trace.ts'
+import { Trace, type Entry } from './causal-trace.ts'
 
 export interface ExploreBounds {
   within: Ns

@@ -1,6 +1,6 @@
 import type { Lab } from '../../contract/lab.ts'
 import { billOf, ledger, type Bill } from '../../views/cost/index.ts'
-import { CheckMistake, type RequestOf } from './protocol.ts'
+import { CheckMistake, type RequestOf } from './judge-protocol.ts'
 import type { LabWorld } from './advance-time.ts'
 
 /** What a month of the lab's functions costs if it goes like the time since `since`. */

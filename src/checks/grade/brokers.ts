@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import { isBroker, type Lab } from '../../contract/lab.ts'
-import { CheckMistake, type RequestOf } from './protocol.ts'
+import { CheckMistake, type RequestOf } from './judge-protocol.ts'
 import { named } from './service-control.ts'
 import type { LabWorld } from './advance-time.ts'
 

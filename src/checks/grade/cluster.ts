@@ -3,7 +3,7 @@ import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { SECOND } from '../../lib/time.ts'
 import { runWorld, type LabWorld } from './advance-time.ts'
-import { CheckMistake, WorldEnded, type RequestOf } from './protocol.ts'
+import { CheckMistake, WorldEnded, type RequestOf } from './judge-protocol.ts'
 import type { RequestSender } from './request-sender.ts'
 
 /** Longer than a rollout's default progress deadline, after which `kubectl rollout status` gives up by itself. */

@@ -1,5 +1,5 @@
 import { labEventSchema, type LabEvent } from '../../contract/events.ts'
-import { CheckMistake, type RequestOf } from './protocol.ts'
+import { CheckMistake, type RequestOf } from './judge-protocol.ts'
 import { named } from './service-control.ts'
 import type { LabWorld } from './advance-time.ts'
 

@@ -1,6 +1,6 @@
 import { textOf, type Files } from '../../contract/files.ts'
 import { buildImage } from '../../lab/dockerfile/layers.ts'
-import type { Answer, RequestOf } from './protocol.ts'
+import type { Answer, RequestOf } from './judge-protocol.ts'
 
 /** [P32] Serves `lab.image`. A file that is not text has no contents for the check. */
 export function imageOf(own: Files, { folder, files: brought }: RequestOf<'image'>): Answer {

@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import { LIMITS } from '../../contract/limits.ts'
 import { msToNs, SECOND, type Ns } from '../../lib/time.ts'
-import { CheckMistake, WorldEnded, type RequestOf } from './protocol.ts'
+import { CheckMistake, WorldEnded, type RequestOf } from './judge-protocol.ts'
 import { runWorld, type LabWorld } from './advance-time.ts'
 
 /** The answer to one request in the form for the check. */

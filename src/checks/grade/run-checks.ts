@@ -15,7 +15,7 @@ import {
   type Check,
   type JudgeRequest,
   type RequestOf,
-} from './protocol.ts'
+} from './judge-protocol.ts'
 import { SearchInCheck } from './search-in-check.ts'
 import type { Searches } from './search-port.ts'
 import { StartUpCrashes } from './start-up-crash.ts'

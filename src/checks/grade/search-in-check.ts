@@ -2,7 +2,7 @@ import { RANDOM_RUNS, type CheckRequest } from '../../contract/grade.ts'
 import type { LabEvent } from '../../contract/events.ts'
 import { shownOf, type Shown } from './failure-evidence.ts'
 import { LabApi } from './lab-api.ts'
-import { CheckMistake, type RequestOf } from './protocol.ts'
+import { CheckMistake, type RequestOf } from './judge-protocol.ts'
 import { NotFound, type Search, type Searches } from './search-port.ts'
 import type { GradeWorld } from './advance-time.ts'
 

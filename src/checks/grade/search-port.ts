@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { RunRequest } from '../../contract/run.ts'
-import type { RequestOf } from './protocol.ts'
+import type { RequestOf } from './judge-protocol.ts'
 import type { GradeWorld } from './advance-time.ts'
 
 /** A world that a check looks at, and how it came about. */

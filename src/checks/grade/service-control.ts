@@ -1,6 +1,6 @@
 import type { Lab } from '../../contract/lab.ts'
 import { SECOND } from '../../lib/time.ts'
-import { CheckMistake, WorldEnded } from './protocol.ts'
+import { CheckMistake, WorldEnded } from './judge-protocol.ts'
 import { logOf, processIsUp, serviceOf } from './wait-until-ready.ts'
 import { runWorld, type LabWorld } from './advance-time.ts'
 

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
-import { isFile } from '../../course/lesson/disk.ts'
+import { isFile } from '../../course/lesson/lesson-folders.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import { serve } from '../../publish/site/serve.ts'

@@ -14,7 +14,7 @@ import { exploredSchema, foundSchema, runsSchema } from '../search/messages.ts'
 import { resolveScenario } from '../search/scenario-source.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
 import { readTarget, type Target } from '../search/target.ts'
-import { writeOut } from '../search/write-out.ts'
+import { writeOut } from '../search/write-findings.ts'
 import { sayWritten } from '../output/swarm-report.ts'
 import { sayPointOfNoReturn } from '../output/points-of-no-return.ts'
 

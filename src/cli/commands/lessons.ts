@@ -1,6 +1,6 @@
 import { catalogueOf, type CatalogueLesson, type CataloguePart } from '../../course/lesson/catalogue.ts'
 import { BUILT_IN_LESSONS, readCourse } from '../../course/lesson/course.ts'
-import { fullName, PREFIX, shortName } from '../../course/lesson/names.ts'
+import { fullName, PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
 import { plural } from '../../lib/plural.ts'
 import { OK } from '../../node/errors.ts'
 import { builtInParts, courseAt } from '../../node/find-lessons.ts'

@@ -16,7 +16,7 @@ import { runAll } from '../search/seeds.ts'
 import { checksFrom } from '../input/checks-folder.ts'
 import { readTarget, type Target } from '../search/target.ts'
 import { verifyInBrowser, verifyInProcesses } from '../search/verify.ts'
-import { momentAt, writeOut } from '../search/write-out.ts'
+import { momentAt, writeOut } from '../search/write-findings.ts'
 import { jsonOf, sayReport, sayWritten, type Failure, type SeedRun, type SwarmReport } from '../output/swarm-report.ts'
 
 export interface SwarmCommand {

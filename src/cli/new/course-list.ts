@@ -3,7 +3,7 @@ import path from 'node:path'
 import { isSeq, parseDocument } from 'yaml'
 import type { CataloguePart } from '../../course/lesson/catalogue.ts'
 import type { Course } from '../../course/lesson/course.ts'
-import { PREFIX, shortName } from '../../course/lesson/names.ts'
+import { PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
 
 /** Writes the `parts` of a course.yaml. */
 

@@ -14,7 +14,7 @@ import { isOwnHostName, isSameToken } from '../../runtime/host/access-control.ts
 import { readFolder } from '../../node/read-folder.ts'
 import { watchFolder } from '../../node/watch.ts'
 import { folderId } from './token.ts'
-import { writeInFolder } from './write.ts'
+import { writeInFolder } from './write-files.ts'
 
 const writeSchema = z.object({ path: z.string(), text: fileOrNoneSchema, before: fileOrNoneSchema })
 /** The largest request body of a write (bytes): a file and its previous content. */

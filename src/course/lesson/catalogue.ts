@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Course, CourseLesson, CoursePart } from './course.ts'
-import { isFile } from './disk.ts'
-import { lookUp } from './names.ts'
+import { isFile } from './lesson-folders.ts'
+import { lookUp } from './lesson-names.ts'
 import { readYaml } from './yaml.ts'
 
 /** Describes the parts and lessons of a course from their frontmatter, which is much quicker than loading them. */

@@ -4,7 +4,7 @@ import type { Glossary, LessonSearchText, Term } from '../../contract/course-tex
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson, ProseSection } from '../../contract/lesson.ts'
 import { BUILT_IN_LESSONS, type Course } from './course.ts'
-import { isFile } from './disk.ts'
+import { isFile } from './lesson-folders.ts'
 import { explainTerms, plainText, readGlossary, slug } from './glossary.ts'
 
 /** The results of all texts of a course together: explained terms, the glossary, and the text for search. */

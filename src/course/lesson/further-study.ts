@@ -1,5 +1,5 @@
 import type { SourceProblem } from '../../contract/lab.ts'
-import { lookUp, suggestionFor, type Library } from './names.ts'
+import { lookUp, suggestionFor, type Library } from './lesson-names.ts'
 
 interface Placed {
   id: string

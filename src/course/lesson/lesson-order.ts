@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { foldersIn, isFile } from './disk.ts'
+import { foldersIn, isFile } from './lesson-folders.ts'
 import { readYaml } from './yaml.ts'
 
 const orderSchema = z.looseObject({ order: z.array(z.string()).optional(), before: z.string().optional() })

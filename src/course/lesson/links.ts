@@ -6,7 +6,7 @@ import type { SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { listed, nearest } from '../../lab/problems.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
 import { splitWords } from '../../lib/shell-split.ts'
-import { fullName, lookUp, suggestionFor, type Library } from './names.ts'
+import { fullName, lookUp, suggestionFor, type Library } from './lesson-names.ts'
 import { slug } from './slug.ts'
 
 /** What a link to a lesson can name. */
@@ -63,7 +63,7 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
   return null
 }
 
-/** [D9] Accepts every name of a lesson (names.ts). Of a link to one that is left out, only the text remains. */
+/** [D9] Accepts every name of a lesson (lesson-names.ts). Of a link to one that is left out, only the text remains. */
 function rewriteToLesson(
   link: Token,
   name: string,

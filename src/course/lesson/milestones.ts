@@ -2,9 +2,9 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { BUILT_IN_LESSONS } from './course.ts'
-import { isFile } from './disk.ts'
+import { isFile } from './lesson-folders.ts'
 import { readFront } from './frontmatter.ts'
-import type { EarlierMilestone } from './inherit.ts'
+import type { EarlierMilestone } from './inherit-files.ts'
 
 const HELP = 'Name the previous milestone by its folder under lessons/, such as `continues: 01-basics/09-project-1`.'
 

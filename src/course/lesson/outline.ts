@@ -1,6 +1,15 @@
 import type { SourceProblem } from '../../contract/lab.ts'
 import { listed } from '../../lab/problems.ts'
-import { fullName, hasPrefix, lookUp, PREFIX, shortName, suggestionFor, type Library, type Named } from './names.ts'
+import {
+  fullName,
+  hasPrefix,
+  lookUp,
+  PREFIX,
+  shortName,
+  suggestionFor,
+  type Library,
+  type Named,
+} from './lesson-names.ts'
 import type { CourseSettings, PartEntry } from './schema.ts'
 import { slug } from './slug.ts'
 

@@ -1,8 +1,8 @@
 import type { Token } from 'markdown-it'
 import type { Prediction } from '../../contract/steps.ts'
-import { choicesOf } from './choices.ts'
+import { choicesOf } from './quiz-options.ts'
 import { findNamed, WrongCondition } from './step-conditions.ts'
-import { titleOf } from './containers.ts'
+import { titleOf } from './markdown-containers.ts'
 import { directivesOf, type Directive } from './directives.ts'
 import { readOne, type StepOptions } from './steps.ts'
 

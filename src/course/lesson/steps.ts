@@ -4,7 +4,7 @@ import type { Condition, LessonStep } from '../../contract/steps.ts'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import { LAYOUTS } from '../../contract/workbench.ts'
 import { readCondition, WrongCondition, type ConditionTargets } from './step-conditions.ts'
-import { LAYOUT, STEP, titleOf } from './containers.ts'
+import { LAYOUT, STEP, titleOf } from './markdown-containers.ts'
 import { directivesOf, type Directive } from './directives.ts'
 import { slug } from './slug.ts'
 

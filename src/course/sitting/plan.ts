@@ -5,7 +5,7 @@ import type { Owned, SittingRules, Task } from '../../contract/sitting.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
 import { withDrawn } from '../../contract/drawn-values.ts'
 import { clusterDeployment, rolloutRestart } from './cluster.ts'
-import { dice, drawOf, DRAWS, shuffled } from './draws.ts'
+import { dice, drawOf, DRAWS, shuffled } from './draw-tasks.ts'
 import { patched } from '../diff/apply-diff.ts'
 import { endOf } from './ending.ts'
 
@@ -58,7 +58,7 @@ export const seedOfDay = (day: string): number => Number(day.replaceAll('-', '')
 
 /**
  * A sitting with these tasks, in this order. Throws a PatchError if they do not fit together. Archived editions are
- * planned here too, so a change of the times or the values must depend on the number of the draw (draws.ts).
+ * planned here too, so a change of the times or the values must depend on the number of the draw (draw-tasks.ts).
  */
 export function planWith({ minutes, start, sitting }: SittingLesson, seed: number, chosen: readonly Task[]): Plan {
   const tasks = chosen.map((task, i): PlannedTask => {

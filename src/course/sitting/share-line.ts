@@ -1,7 +1,7 @@
 import type { Ns } from '../../lib/time.ts'
 import type { Observation } from './observations.ts'
 import { MINUTE, type Plan } from './plan.ts'
-import { timeToRepair } from './result.ts'
+import { timeToRepair } from './score.ts'
 import { endOf } from './ending.ts'
 import { customersText, minutesText } from './action-text.ts'
 

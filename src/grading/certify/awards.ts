@@ -1,5 +1,5 @@
 import type { Award } from '../../course/certify/credential.ts'
-import { pointsToPass } from '../../course/sitting/result.ts'
+import { pointsToPass } from '../../course/sitting/score.ts'
 import { passes } from '../best-attempt.ts'
 import type { Achievement } from './achievements.ts'
 import { conditionsText, type Terms } from './conditions.ts'

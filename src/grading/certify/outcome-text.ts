@@ -2,7 +2,7 @@ import { numberOf } from '../../course/certify/certificate-number.ts'
 import { plural } from '../../lib/plural.ts'
 import type { Achievement } from './achievements.ts'
 import { missingFor, type Learner } from './awards.ts'
-import type { Decision } from './decision.ts'
+import type { Decision } from './decide-who-passes.ts'
 import type { ClassResults } from './results-file.ts'
 
 /** What `certify` tells the instructor about badges that it did not sign. */

@@ -3,7 +3,7 @@ import path from 'node:path'
 import * as z from 'zod/mini'
 import { writeAtomic } from '../../node/system/files.ts'
 import { lessonsFolder } from '../../course/lesson/course.ts'
-import { DRAWS } from '../../course/sitting/draws.ts'
+import { DRAWS } from '../../course/sitting/draw-tasks.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { addressOf, editionSchema, type Edition } from './edition.ts'
 

@@ -3,9 +3,9 @@ import path from 'node:path'
 import * as z from 'zod/mini'
 import { sha256 } from '../../node/system/files.ts'
 import { filesSchema } from '../../contract/files.ts'
-import { drawOf } from '../../course/sitting/draws.ts'
+import { drawOf } from '../../course/sitting/draw-tasks.ts'
 import type { SittingLesson } from '../../course/sitting/plan.ts'
-import { WORTH } from '../../course/sitting/result.ts'
+import { WORTH } from '../../course/sitting/score.ts'
 
 const [text, number] = [z.string(), z.number()]
 const owned = z.object({ name: text, folder: text, inCluster: z.optional(z.literal(true)) })

@@ -8,7 +8,7 @@ import { isArchiveName } from '../../node/archive/entries.ts'
 import { filesInArchive } from '../../node/archive/read.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { filesInFolder } from '../../node/read-folder.ts'
-import { stemOf } from './owner.ts'
+import { stemOf } from './owner-from-file-name.ts'
 import type { Upload } from './uploads.ts'
 
 /** Files that a learner has submitted together: an archive, a folder, or some single files. */

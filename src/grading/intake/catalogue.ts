@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import type { Files } from '../../contract/files.ts'
 import type { Bundle } from './bundles.ts'
 import { LessonNames } from './lesson-names.ts'
-import { stemOf } from './owner.ts'
+import { stemOf } from './owner-from-file-name.ts'
 import { filesToEdit, recogniser, type LessonFiles } from './resemblance.ts'
 import { someOf } from './unused.ts'
 

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { bundlesOf } from './bundles.ts'
 import type { Catalogue } from './catalogue.ts'
-import { labelOf, stemOf } from './owner.ts'
+import { labelOf, stemOf } from './owner-from-file-name.ts'
 import { filesToEdit } from './resemblance.ts'
 import { sortBundle, type Found, type Rejected } from './sorting.ts'
 import { NOT_IN_PROJECT, someOf, type Unused } from './unused.ts'

@@ -6,7 +6,7 @@ import { isArchiveName } from '../../node/archive/entries.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { topOfZip, unpackDownload } from './download.ts'
 import type { LessonNames } from './lesson-names.ts'
-import { labelOf, namingOf, stemOf, type Naming } from './owner.ts'
+import { labelOf, namingOf, stemOf, type Naming } from './owner-from-file-name.ts'
 import type { Unused } from './unused.ts'
 
 /** A folder with the uploads of many learners: the class itself, or a platform's download of one assignment in it. */

@@ -4,7 +4,7 @@ import { UsageError } from '../../contract/usage-error.ts'
 import type { Found } from '../intake/sorting.ts'
 import { someOf } from '../intake/unused.ts'
 import type { Deadline, LessonPolicy } from '../grading-yaml.ts'
-import { commitTime } from './commit.ts'
+import { commitTime } from './commit-time.ts'
 import { timeText, type WrittenTime } from './dates.ts'
 import type { Listed } from './times.ts'
 

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { withoutCopyMark } from '../intake/lesson-names.ts'
-import { labelOf, stemOf, type Owner } from '../intake/owner.ts'
+import { labelOf, stemOf, type Owner } from '../intake/owner-from-file-name.ts'
 import type { Submission } from '../intake/submissions.ts'
 import { lookUp } from './match-names.ts'
 import type { Person, Roster } from './roster.ts'

@@ -1,5 +1,5 @@
 import type { Row } from '../csv.ts'
-import { labelOf, type Owner } from '../intake/owner.ts'
+import { labelOf, type Owner } from '../intake/owner-from-file-name.ts'
 import { textIn, type Table } from '../spreadsheet.ts'
 import { layoutOf, participantNumber, type Layout } from './layout.ts'
 import { lookUp, nameKey, type Named } from './match-names.ts'

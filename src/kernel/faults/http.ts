@@ -4,7 +4,7 @@ import { msToNs } from '../../lib/time.ts'
 import { emit, schedule, type Kernel } from '../kernel.ts'
 import type { Conn, Exchange } from '../net/connection-state.ts'
 import type { FaultState } from '../state.ts'
-import { happens } from './chance.ts'
+import { happens } from './probability.ts'
 import { onLink } from './scope.ts'
 import { hasQueue, hasRoom, type Throttle } from './throttle.ts'
 

@@ -2,7 +2,7 @@ import type { SpecOf } from '../../contract/faults.ts'
 import { msToNs } from '../../lib/time.ts'
 import type { Kernel } from '../kernel.ts'
 import type { FaultState } from '../state.ts'
-import { dice, thrown } from './chance.ts'
+import { dice, thrown } from './probability.ts'
 import type { Rule } from './rule.ts'
 import { flows, tellHit } from './scope.ts'
 

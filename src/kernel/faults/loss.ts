@@ -1,5 +1,5 @@
 import type { SpecOf } from '../../contract/faults.ts'
-import { dice, thrown } from './chance.ts'
+import { dice, thrown } from './probability.ts'
 import type { Rule } from './rule.ts'
 import { flows, tellHit } from './scope.ts'
 

@@ -4,9 +4,9 @@ import type { FaultState, HeldPacket } from '../state.ts'
 import { deliverHeld, release } from '../net/tcp-transmission.ts'
 import { onSyn, sendRst, sendSyn } from '../net/tcp-connection.ts'
 import { tellBrokers } from './broker.ts'
-import { retime } from './clock.ts'
+import { retime } from './clock-skew.ts'
 import { isHung } from './hang.ts'
-import { tellLimits } from './limits.ts'
+import { tellLimits } from './resource-limits.ts'
 import { onLink } from './scope.ts'
 
 /** Undoes a fault: everything that it held back continues, in its original order. */

@@ -141,7 +141,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
   const hosted =
     host === undefined || joinHost === undefined
       ? null
-      : async () => (await import('./hosted.ts')).openHosted(host, joinHost, settings, ports)
+      : async () => (await import('./hosted-lab.ts')).openHosted(host, joinHost, settings, ports)
 
   return {
     title: course.title ?? '',

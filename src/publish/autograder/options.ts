@@ -1,5 +1,5 @@
 import fs from 'node:fs'
-import { fullName } from '../../course/lesson/names.ts'
+import { fullName } from '../../course/lesson/lesson-names.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { didYouMean, findLesson, openCourse, placeIn, type LessonLocation } from '../../node/find-lessons.ts'
 import { TRAITS, type Platform } from './platforms.ts'

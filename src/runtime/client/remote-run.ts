@@ -4,7 +4,7 @@ import type { StoredRun } from '../../contract/saved-run.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import type { EnginePool } from './engine-pool.ts'
 import { Inspections } from './inspections.ts'
-import { Saving, type SavingOptions } from './saving.ts'
+import { Saving, type SavingOptions } from './save-checkpoints.ts'
 
 export interface RunOptions {
   /** Keep a second engine ready, which takes over when the first one has to be ended. */

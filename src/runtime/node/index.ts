@@ -4,7 +4,7 @@ import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
-import type { SavingOptions } from '../client/saving.ts'
+import type { SavingOptions } from '../client/save-checkpoints.ts'
 
 const IMAGE = fileURLToPath(new URL('../../../public/sandbox', import.meta.url))
 

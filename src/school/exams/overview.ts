@@ -4,7 +4,7 @@ import { plural } from '../../lib/plural.ts'
 import type { Grade } from '../../grading/grader.ts'
 import type { School } from '../school.ts'
 import { policiesOf } from '../submissions/standings.ts'
-import { examIn } from './deal.ts'
+import { examIn } from './draw-exam.ts'
 import type { Sitting } from './tables.ts'
 
 const sittingsIn = ({ db }: School, classId: string) =>

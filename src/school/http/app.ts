@@ -6,7 +6,7 @@ import { callerOf } from '../accounts/sessions.ts'
 import { LIMITS } from '../limits.ts'
 import { HEALTH } from '../ops/routes.ts'
 import type { School } from '../school.ts'
-import { admit } from './access.ts'
+import { admit } from './authorisation.ts'
 import { notFound, HttpError, type Call, type Route } from './route.ts'
 import { createRateLimit } from './rate-limit.ts'
 

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Grade } from '../../grading/grader.ts'
 import type { Db } from '../database/tables.ts'
 import { HttpError } from '../http/route.ts'
-import { resultShownToLearner } from '../submissions/result.ts'
+import { resultShownToLearner } from '../submissions/result-for-learner.ts'
 
 /** Columns with one of these words in their name would let somebody sign in, or give an exam away. */
 const SECRET = /(^|_)(hash|secret|token|key|challenge|nonce|seed)s?(_|$)/

@@ -9,7 +9,7 @@ import {
   type WorkKinds,
 } from '../../contract/school-learner.ts'
 import { notFound, HttpError, route, type Call } from '../http/route.ts'
-import { shownToLearner } from '../submissions/result.ts'
+import { shownToLearner } from '../submissions/result-for-learner.ts'
 import { deleteAccount, personalData } from './personal-data.ts'
 import { changesSince, saveWork } from './saved-work.ts'
 

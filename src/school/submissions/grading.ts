@@ -5,7 +5,7 @@ import { GRACE_MS } from '../limits.ts'
 import { courseDigest, isServed } from '../ops/served-course.ts'
 import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
-import { recordGrade, ungraded } from './record.ts'
+import { recordGrade, ungraded } from './record-grade.ts'
 
 export interface GradingOptions {
   /** How many submissions are graded at a time. */

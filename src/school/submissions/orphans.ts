@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { School } from '../school.ts'
-import { recordGrade, ungraded } from './record.ts'
+import { recordGrade, ungraded } from './record-grade.ts'
 
 const GIVEN_UP = 'the grader was interrupted too often. This does not count as an attempt: hand in again'
 

@@ -5,7 +5,7 @@ import { SITTING_FILE } from '../../contract/sitting.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { shownToLearner } from './result.ts'
+import { shownToLearner } from './result-for-learner.ts'
 import { standingsOf } from './standings.ts'
 import { submit } from './enqueue.ts'
 

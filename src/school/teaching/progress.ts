@@ -2,7 +2,7 @@ import type { Cell, ClassProgress, CommonMistake, Person, Stuck, Work } from '..
 import { route, type Call } from '../http/route.ts'
 import { standingsOf } from '../submissions/standings.ts'
 import { learnersOf } from './lookup.ts'
-import { OF_RUN, workOfRun, workOfSubmission } from './works.ts'
+import { OF_RUN, workOfRun, workOfSubmission } from './learner-work.ts'
 
 const MOST_MISTAKES = 10
 

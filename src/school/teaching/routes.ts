@@ -3,7 +3,7 @@ import { GRADEBOOK_ROUTE } from './gradebook.ts'
 import { MEMBER_ROUTES } from './members.ts'
 import { PROGRESS_ROUTE } from './progress.ts'
 import { RULE_ROUTES } from './rules.ts'
-import { REPLAY_ROUTE } from './works.ts'
+import { REPLAY_ROUTE } from './learner-work.ts'
 
 export const TEACHING_ROUTES = [
   ...MEMBER_ROUTES,

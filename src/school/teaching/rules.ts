@@ -5,7 +5,7 @@ import { HttpError, route, type Call } from '../http/route.ts'
 import { standingsChanged } from '../submissions/changes.ts'
 import { policiesOf, standingsOf } from '../submissions/standings.ts'
 import { learnerIn, lessonIn } from './lookup.ts'
-import { worksOf } from './works.ts'
+import { worksOf } from './learner-work.ts'
 
 const LONGEST_COMMENT = 5000
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { decisionsIn, type Bounds } from '../../../src/checks/explore/decisions.ts'
-import { dependents, type Entry } from '../../../src/checks/explore/trace.ts'
+import { dependents, type Entry } from '../../../src/checks/explore/causal-trace.ts'
 
 /**
  * Entries by position: arrivals at `p` over `conn`, and steps of `p`. Each uses the numbers from 10 * position to 10 *

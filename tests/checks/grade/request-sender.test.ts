@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { CheckMistake, type RequestOf } from '../../../src/checks/grade/protocol.ts'
+import { CheckMistake, type RequestOf } from '../../../src/checks/grade/judge-protocol.ts'
 import { RequestSender } from '../../../src/checks/grade/request-sender.ts'
 import type { GradeWorld } from '../../../src/checks/grade/advance-time.ts'
 

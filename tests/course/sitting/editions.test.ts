@@ -10,7 +10,7 @@ import type { Lesson } from '../../../src/contract/lesson.ts'
 import { NO_REPORT, type SittingRecord } from '../../../src/contract/sitting.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import { MINUTE, planOf, type SittingLesson } from '../../../src/course/sitting/plan.ts'
-import { resultOf } from '../../../src/course/sitting/result.ts'
+import { resultOf } from '../../../src/course/sitting/score.ts'
 import { folder } from '../../cli/faultline.ts'
 import { QUIZ_COURSE, QUIZ_FOLDER, recordOf } from './quiz.ts'
 

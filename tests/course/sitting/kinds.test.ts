@@ -5,7 +5,7 @@ import { currentEdition, lessonOf } from '../../../src/grading/editions/edition.
 import { ROOT } from '../../../src/node/system/paths.ts'
 import type { Files } from '../../../src/contract/files.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
-import { drawOf, DRAWS } from '../../../src/course/sitting/draws.ts'
+import { drawOf, DRAWS } from '../../../src/course/sitting/draw-tasks.ts'
 import { MINUTE, planOf, planWith, type SittingLesson } from '../../../src/course/sitting/plan.ts'
 import { editionOf, refusalOf } from '../../../src/course/sitting/rules.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { planFor } from '../../../src/school/exams/deal.ts'
+import { planFor } from '../../../src/school/exams/draw-exam.ts'
 import { planOf } from '../../../src/course/sitting/plan.ts'
 import { redraw } from '../../../src/course/sitting/redraw.ts'
 import { editionOf } from '../../../src/course/sitting/rules.ts'

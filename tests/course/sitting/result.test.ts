@@ -4,7 +4,7 @@ import { NO_REPORT } from '../../../src/contract/sitting.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import { Observations } from '../../../src/course/sitting/observations.ts'
 import { planOf, type Plan } from '../../../src/course/sitting/plan.ts'
-import { resultOf } from '../../../src/course/sitting/result.ts'
+import { resultOf } from '../../../src/course/sitting/score.ts'
 import { shareLine } from '../../../src/course/sitting/share-line.ts'
 import { quiz } from './quiz.ts'
 

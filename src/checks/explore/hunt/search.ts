@@ -7,8 +7,8 @@ import type { Injected } from '../schedule.ts'
 import { leaveOut } from '../shrink.ts'
 import type { Swarm } from '../swarm.ts'
 import { signatureOf, type Violation } from '../violation.ts'
-import { aimCrash } from './aim.ts'
-import { storyOf, titleOf } from './story.ts'
+import { aimCrash } from './aim-crash.ts'
+import { storyOf, titleOf } from './finding-text.ts'
 
 interface Deps {
   swarm: Swarm

@@ -2,7 +2,7 @@ import { ActivityFailed } from '../../chaos/built-in-functions.ts'
 import type { ChaosAnswer, ChaosLab } from '../../chaos/lab-port.ts'
 import type { Lab } from '../../../contract/lab.ts'
 import { LabApi } from '../lab-api.ts'
-import { CheckMistake, WorldEnded } from '../protocol.ts'
+import { CheckMistake, WorldEnded } from '../judge-protocol.ts'
 import type { LabWorld } from '../advance-time.ts'
 import { Turns } from './turns.ts'
 

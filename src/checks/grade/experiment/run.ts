@@ -5,7 +5,7 @@ import { textOf } from '../../../contract/files.ts'
 import type { LabEvent } from '../../../contract/events.ts'
 import type { RunRequest } from '../../../contract/run.ts'
 import type { LabApi } from '../lab-api.ts'
-import type { Answer } from '../protocol.ts'
+import type { Answer } from '../judge-protocol.ts'
 import type { GradeWorld } from '../advance-time.ts'
 import { chaosLab } from './lab.ts'
 

@@ -1,7 +1,7 @@
 import { isIgnoredName, type LeftOut } from '../../../contract/folder.ts'
 import { inWords } from '../../../contract/limits.ts'
 import { Unreadable, type Entry, type Listing } from './listing.ts'
-import { VENV_MARK } from './sift.ts'
+import { VENV_MARK } from './skip-files.ts'
 import { LOCAL_LIMITS } from './zip.ts'
 
 const UNREADABLE = 'the browser could not read it; check its permissions'

@@ -1,6 +1,6 @@
 import { textOf, type Files } from '../../../contract/files.ts'
 import type { LeftOut } from '../../../contract/folder.ts'
-import { withoutExport } from '../../../lab/export/undo.ts'
+import { withoutExport } from '../../../lab/export/strip-export.ts'
 import type { Site } from '../../../lab/packages/site.ts'
 import { isCluster } from '../../../lab/read-lab.ts'
 import type { Imported, ImportSource, ImportWatcher } from '../../stores/playground/import.ts'
@@ -10,8 +10,8 @@ import { listGitHub } from './github.ts'
 import { findingsIn, labNotes, withComposeFile } from './lab-notes.ts'
 import { isBelow, nameOf, relativeTo, SUBMODULE, type Listing } from './listing.ts'
 import { readFiles } from './read-files.ts'
-import { findRoot, type Root } from './root.ts'
-import { foldersAbove, sift } from './sift.ts'
+import { findRoot, type Root } from './find-root.ts'
+import { foldersAbove, sift } from './skip-files.ts'
 import { listZip } from './zip.ts'
 
 export interface Browser extends Network {

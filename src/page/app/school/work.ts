@@ -8,7 +8,7 @@ import type { AppStores } from '../../stores/stores.ts'
 import { WorkSync, type WorkPorts } from '../lms/work-sync.ts'
 import { eraseAccount } from './erase.ts'
 import { Exchange } from './exchange.ts'
-import { Follower } from './follow.ts'
+import { Follower } from './sync-work.ts'
 import { findGuestWork, portsOf } from './guest-work.ts'
 import { withVariantNotes } from './variant-notes.ts'
 

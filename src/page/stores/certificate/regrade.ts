@@ -1,7 +1,7 @@
 import type { SittingResult } from '../../../contract/sitting.ts'
 import { MINUTE } from '../../../course/sitting/plan.ts'
 import { play } from '../../../course/sitting/play.ts'
-import { resultOf } from '../../../course/sitting/result.ts'
+import { resultOf } from '../../../course/sitting/score.ts'
 import { endOf } from '../../../course/sitting/ending.ts'
 import { messageOf } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'

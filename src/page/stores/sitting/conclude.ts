@@ -1,7 +1,7 @@
 import type { SittingRecord, SittingResult } from '../../../contract/sitting.ts'
 import type { Observations } from '../../../course/sitting/observations.ts'
 import { eventAt, pointOfNoReturn } from '../../../course/sitting/point-of-no-return.ts'
-import { resultOf } from '../../../course/sitting/result.ts'
+import { resultOf } from '../../../course/sitting/score.ts'
 import { endOf } from '../../../course/sitting/ending.ts'
 import { shareLine } from '../../../course/sitting/share-line.ts'
 import { describe } from '../../../views/reducers/describe.ts'

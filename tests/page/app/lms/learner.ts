@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { createStore } from 'zustand/vanilla'
-import { follow } from '../../../../src/page/app/lms/follow.ts'
+import { follow } from '../../../../src/page/app/lms/report-progress.ts'
 import type { Session } from '../../../../src/page/app/lms/session.ts'
 import type { Lesson } from '../../../../src/contract/lesson.ts'
 import { createStores } from '../../../../src/page/stores/index.ts'

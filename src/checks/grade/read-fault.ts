@@ -1,5 +1,5 @@
 import { faultScopeSchema, faultSpecSchema, type FaultScope, type FaultSpec } from '../../contract/faults.ts'
-import { CheckMistake } from './protocol.ts'
+import { CheckMistake } from './judge-protocol.ts'
 
 /** The parameters of each fault, taken from the contract's schemas. */
 const PARAMETERS = new Map(

@@ -1,6 +1,6 @@
 import createMarkdownIt, { type MarkdownIt, type Token } from 'markdown-it'
 import container from 'markdown-it-container'
-import { PREDICTION } from './choices.ts'
+import { PREDICTION } from './quiz-options.ts'
 
 /** The containers, ::: NAME [title] ... :::, with the default title of each. */
 export const CONTAINERS: Record<string, string> = {

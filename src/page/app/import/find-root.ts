@@ -6,7 +6,7 @@ import { folderOf, resolvePath } from '../../../lab/paths.ts'
 import { TEMPLATES } from '../../../lab/sam/names.ts'
 import type { ImportWatcher } from '../../stores/playground/import.ts'
 import { isBelow, nameOf, relativeTo, type Entry } from './listing.ts'
-import { foldersAbove } from './sift.ts'
+import { foldersAbove } from './skip-files.ts'
 
 export interface Root {
   /** The folder that becomes the project. */
