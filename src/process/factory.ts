@@ -33,8 +33,18 @@ export function createProcessFactory(pool: MachinePool, platform: Platform, opti
         )
       : first
   const program = (spec: ProcessSpec): Process | Promise<Process> => {
-    const first = make(spec)
-    return first instanceof Promise ? first.then((made) => patient(spec, made)) : patient(spec, first)
+    const { rest } = pool
+    // Setting a process up can already read a file that has not arrived, as for an older version of Python.
+    const later = (error: unknown): Promise<Process> => {
+      if (rest === null) throw error
+      return rest.then(() => make(spec))
+    }
+    try {
+      const first = make(spec)
+      return first instanceof Promise ? first.then((made) => patient(spec, made), later) : patient(spec, first)
+    } catch (error) {
+      return later(error)
+    }
   }
   return {
     inference: pool.inference,

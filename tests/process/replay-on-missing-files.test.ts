@@ -53,30 +53,37 @@ async def version() -> str:
 `,
 }
 
-it('[P5] a lab that starts before all files of the sandbox are here is the lab that it is later', async () => {
-  const image = await readImage(folder)
-  const { stdlib, site } = image
-  const whole = await openPool(image, { base: `${folder}/`, onColdBoot() {} })
-  const expected = await run(whole.pool)
+it.each([
+  ['its programs import', LAB],
+  ['an older Python needs', { ...LAB, 'early/Dockerfile': 'FROM python:3.12-slim\nWORKDIR /app\nCOPY . .\n' }],
+])(
+  '[P5] a lab that starts before the files are here that %s is the lab that it is later',
+  async (_, files) => {
+    const image = await readImage(folder)
+    const { stdlib, site } = image
+    const whole = await openPool(image, { base: `${folder}/`, onColdBoot() {} })
+    const expected = await run(whole.pool, files)
 
-  let arrive!: () => void
-  Object.assign(image, { stdlib: new Uint8Array(), site: new Uint8Array() })
-  image.rest = new Promise<void>((resolve) => {
-    arrive = resolve
-  }).then(() => {
-    Object.assign(image, { stdlib, site, rest: null })
-  })
-  const { pool, fit } = await openPool(image, { base: `${folder}/`, onColdBoot() {}, hurried: async () => true })
-  expect(fit).toBe('fits')
-  const found = await run(pool, () => {
-    void missed(pool).then(arrive)
-  })
-  expect(found.answers.map((answer) => answer.replaceAll('"', '').split(' ')[0])).toEqual([
-    expect.stringMatching(/^8\./),
-    'wave',
-  ])
-  expect(found).toEqual(expected)
-}, 60_000)
+    let arrive!: () => void
+    Object.assign(image, { stdlib: new Uint8Array(), site: new Uint8Array() })
+    image.rest = new Promise<void>((resolve) => {
+      arrive = resolve
+    }).then(() => {
+      Object.assign(image, { stdlib, site, rest: null })
+    })
+    const { pool, fit } = await openPool(image, { base: `${folder}/`, onColdBoot() {}, hurried: async () => true })
+    expect(fit).toBe('fits')
+    const found = await run(pool, files, () => {
+      void missed(pool).then(arrive)
+    })
+    expect(found.answers.map((answer) => answer.replaceAll('"', '').split(' ')[0])).toEqual([
+      expect.stringMatching(/^8\./),
+      'wave',
+    ])
+    expect(found).toEqual(expected)
+  },
+  60_000,
+)
 
 /** Resolves when a process has read a missing file. */
 async function missed(pool: MachinePool): Promise<void> {
@@ -93,9 +100,13 @@ async function missed(pool: MachinePool): Promise<void> {
     })
 }
 
-async function run(pool: MachinePool, begin = () => {}): Promise<{ answers: string[]; hash: string }> {
+async function run(
+  pool: MachinePool,
+  files: Record<string, string>,
+  begin = () => {},
+): Promise<{ answers: string[]; hash: string }> {
   const factory = createProcessFactory(pool, installPlatform(), { limits: { memory: 1e9, ticks: 600_000 } })
-  const world = newWorld({ request: runRequest(LAB), factory })
+  const world = newWorld({ request: runRequest(files), factory })
   begin()
   await world.boot()
   await world.runUntil(2e9)
