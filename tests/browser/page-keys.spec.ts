@@ -1,5 +1,5 @@
 import { expect, test } from './test.ts'
-import { codeArea, LESSON, openLesson, typeAtStart } from './page.ts'
+import { codeArea, LESSON, openLesson, replaceFile, typeAtStart } from './page.ts'
 
 test('? lists every key, and typing a question mark into the code does not', async ({ page }) => {
   await openLesson(page)
@@ -94,6 +94,20 @@ test('[U3] Tab indents what is being written, and leaves the editor after Escape
   await expect(words).toBeHidden()
   expect(await first.innerText()).toBe(line)
   expect(await page.evaluate(() => document.activeElement!.closest('.monaco-editor'))).toBeNull()
+})
+
+test('Enter indents a block even if the browser is never idle', async ({ page }) => {
+  await openLesson(page)
+  // The first lines have their colours once Python's rules have loaded.
+  await expect(page.locator('.view-line span[class^="mtk"]:not(.mtk1)').first()).toBeVisible()
+  await page.evaluate(() => {
+    window.requestIdleCallback = () => 0
+  })
+  await replaceFile(page, `${'x = 1\n'.repeat(500)}def total():`)
+  await expect(page.locator('.view-line', { hasText: 'total' })).toBeVisible()
+  await page.keyboard.press('Enter')
+  await page.keyboard.type('42')
+  await expect(page.locator('.view-line', { hasText: '42' })).toHaveText(/^\s{4}42$/)
 })
 
 test('[U3] the keys of the page work after the editor has searched', async ({ page }) => {

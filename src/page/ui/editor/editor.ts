@@ -9,6 +9,7 @@ import { followScreenReaderMode } from './screen-reader-mode.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from './monaco.ts'
 import { followTab } from './tab-key.ts'
 import { THEME_NAMES } from './themes.ts'
+import { indentOnEnter } from './indent-on-enter.ts'
 
 export interface EditorHandle {
   setTheme(theme: 'light' | 'dark'): void
@@ -77,6 +78,7 @@ export function mountEditor(
     model: null,
   })
   followTab(editor)
+  indentOnEnter(editor)
   followScreenReaderMode(editor, settings)
   const completion = composeCompletions && completeCompose(editor, composeCompletions)
   const runAction = (id: string) => {
