@@ -1,5 +1,6 @@
 import type { MarkdownIt, Token } from 'markdown-it'
 import { takeFrom, type Directive } from './directives.ts'
+import { diceOf } from '../../lib/random.ts'
 
 /** An item of the list in ::: question or ::: predict. */
 export interface Choice {
@@ -53,10 +54,15 @@ function withAnswers(
   html: (content: string) => Token,
 ): Token[] {
   const choices: Choice[] = []
-  const read: Token[] = []
+  const read: (Token | Choice)[] = []
+  const tokensOf = new Map<Choice, Token[]>()
+  let isNumbered = false
   for (let i = 0; i < inside.length; i++) {
     const token = inside[i]!
-    if (/^(bullet|ordered)_list/.test(token.type) && token.level === open.level + 1) continue
+    if (/^(bullet|ordered)_list/.test(token.type) && token.level === open.level + 1) {
+      isNumbered ||= token.type === 'ordered_list_open'
+      continue
+    }
     if (token.type !== 'list_item_open' || token.level !== open.level + 2) {
       read.push(token)
       continue
@@ -72,12 +78,30 @@ function withAnswers(
             '</a><div class="why">',
             '</div></div>\n',
           ]
-    read.push(html(before!), ...answer, html(between!), ...why, html(after!))
+    tokensOf.set(choice, [html(before!), ...answer, html(between!), ...why, html(after!)])
+    read.push(choice)
     choices.push(choice)
     i = end
   }
   open.meta = { ...(open.meta as object | null), choices }
-  return read
+  const shown = prediction === null && !isNumbered ? shuffled(choices) : [...choices]
+  return read.flatMap((one) => ('isRight' in one ? tokensOf.get(shown.shift()!)! : one))
+}
+
+/** An answer that refers to the others, such as "Both" or "None of the above". */
+const REFERS_TO_OTHERS = /^\W*(both|neither)\W*$|\b(all|none|both|neither|either|any) of (the above|these)\b/i
+
+/**
+ * [D2] Authors tend to write the right answer last. The order depends only on the answers' text, so that a question
+ * looks the same on every visit and for everyone in a class.
+ */
+function shuffled(choices: readonly Choice[]): Choice[] {
+  const all = choices.map(({ text }) => text).join('\n')
+  const rank = (choice: Choice, i: number): number => (REFERS_TO_OTHERS.test(choice.text) ? 1 + i : diceOf(0, all, i))
+  return choices
+    .map((choice, i) => ({ choice, rank: rank(choice, i) }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ choice }) => choice)
 }
 
 /** An opened answer shows whether it is right, and why, without a script. */

@@ -19,14 +19,36 @@ describe('[D2] a question', () => {
     expect(withBody(QUESTION).problems).toEqual([])
     expect(html(QUESTION))
       .toBe(`<div class="callout callout-question" role="group"><p class="callout-title">Which limits the <code>whole</code> call?</p>
-<details class="choice"><summary><code>timeout=1</code></summary><div class="why"><b>No.</b>
-<p>It limits <strong>each</strong> read.</p>
-</div></details>
 <details class="choice" data-right><summary><code>asyncio.timeout</code></summary><div class="why"><b>Right.</b>
 <p>It covers the block.</p>
 </div></details>
+<details class="choice"><summary><code>timeout=1</code></summary><div class="why"><b>No.</b>
+<p>It limits <strong>each</strong> read.</p>
+</div></details>
 </div>
 `)
+  })
+
+  const shownOrder = (answers: string[], bullet = '-'): string[] => {
+    const items = answers.map((text, i) => `${bullet} [${i === 0 ? 'x' : ' '}] ${text}\n\n   Because of ${text}\n`)
+    const shown = [...html(`::: question Which?\n${items.join('')}:::\n`).matchAll(/<summary>(.*?)<.*?of (.*?)</gs)]
+    expect(shown.map(([, answer]) => answer)).toEqual(shown.map(([, , why]) => why))
+    return shown.map(([, answer]) => answer!)
+  }
+
+  it('shuffles its answers with their explanations, the same way each time', () => {
+    const questions = Array.from({ length: 90 }, (_, i) => [`Right ${i}`, 'Two', 'Three'])
+    const places = questions.map((answers) => shownOrder(answers).indexOf(answers[0]!))
+    for (const place of [0, 1, 2]) expect(places.filter((one) => one === place).length).toBeGreaterThan(18)
+    expect(shownOrder(questions[0]!)).toEqual(shownOrder(questions[0]!))
+  })
+
+  it('keeps the order of a numbered list, and an answer about the others last', () => {
+    for (let i = 0; i < 10; i++) {
+      const answers = [`Right ${i}`, 'Two', 'Three', 'None of the above', 'Both.']
+      expect(shownOrder(answers, '1.')).toEqual(answers)
+      expect(shownOrder(answers).slice(3)).toEqual(answers.slice(3))
+    }
   })
 
   it.each([
