@@ -1,8 +1,10 @@
-"""Answers the requests of the `lab` fixture on real machines. It has the same operations as the sandbox's src/grade/lab-api.ts."""
+"""Answers the requests of the `lab` fixture on real machines. It has the same operations as the sandbox's src/checks/grade/lab-api.ts."""
 
 import os
 import socket
 import time
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
 
 from . import clients
 from .brokers import Brokers
@@ -57,6 +59,10 @@ class LabApi:
         _in_time((count - 1) * every, f'{count} requests in {count * every:g} s')
         answers = clients.send_all(count, every, lambda: clients.send_one(self.reach, method, url, headers, body, timeout))
         return {'responses': answers}
+
+    def at_once(self, requests: list[dict[str, Any]]) -> dict[str, Any]:
+        with ThreadPoolExecutor(max(1, len(requests))) as pool:
+            return {'responses': list(pool.map(lambda request: clients.send_one(self.reach, **request), requests))}
 
     def reach(self, host, port):
         """Returns the address of a service's port from here, through the client's own link."""

@@ -109,6 +109,14 @@ export const labEventSchema = z.discriminatedUnion('kind', [
     file: z.optional(z.string()),
     line: z.optional(z.number()),
   }),
+  /** [F35] A thread was switched out at the nth switch point that any thread has reached on its line. */
+  event('thread.switch', {
+    file: z.string(),
+    line: z.number(),
+    visit: z.number(),
+    /** FILE:LINE that another thread reached meanwhile; '' if none ran the project's code. */
+    other: z.string(),
+  }),
   /**
    * The result of an `eval` command: what it printed, and its value as Python's prompt shows it. `more`: the code is
    * incomplete.

@@ -14,6 +14,7 @@ const OF_PROCESSES: Record<ProcessFault['type'], true> = {
   memory_limit: true,
   disk_full: true,
   cold_start: true,
+  thread_switches: true,
 }
 
 const OF_BROKERS: Record<BrokerFault['type'], true> = {

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini'
 import { between, ms, oneOf, whole } from './fault-parameters.ts'
+import { SWITCH_PLACE } from './thread-switches.ts'
 
 /**
  * When a process fault strikes (SPEC F17): at once, after `after` milliseconds, or at the `nth` event `at` of the
@@ -39,9 +40,11 @@ const saysWhich = z.refine<{ at?: unknown; nth?: unknown; side?: unknown }>(
   { message: 'is missing: nth and side are about an event', path: ['at'] },
 )
 
+const scheduleRule = 'must be 0 for a switch at every point, or the number of a random schedule'
+const placeRule = 'must be a list of lines, such as ["main.py:12"]'
 const offset = between(-3.2e11, 3.2e11, 'a number of milliseconds')
 
-/** Faults of a process itself, which the scope's `to` names (SPEC F17 to F25). */
+/** Faults of a process itself, which the scope's `to` names (SPEC F17 to F25, F35). */
 export const processFaults = [
   /** SIGKILL. */
   z.object({ type: z.literal('crash'), ...trigger }).check(saysWhich),
@@ -81,5 +84,12 @@ export const processFaults = [
   z.object({ type: z.literal('disk_full'), free: z.optional(between(0, 1e9, 'a number of KiB')) }),
   /** The process takes `startupDelay` longer to start. */
   z.object({ type: z.literal('cold_start'), startupDelay: ms }),
+  /** Threads are switched out for `pause` wherever CPython could: everywhere, or where `schedule` draws, within `at`. */
+  z.object({
+    type: z.literal('thread_switches'),
+    schedule: z.optional(z.int(scheduleRule).check(z.minimum(0, scheduleRule))),
+    pause: z.optional(ms),
+    at: z.optional(z.array(z.string(placeRule).check(z.regex(SWITCH_PLACE, placeRule)), placeRule)),
+  }),
 ] as const
 export type ProcessFault = z.infer<(typeof processFaults)[number]>

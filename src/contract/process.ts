@@ -14,6 +14,7 @@ import type { FunctionSchedule } from './schedule.ts'
 import type { ServerSystem } from './servers.ts'
 import type { Signal } from './signals.ts'
 import type { Ns } from '../lib/time.ts'
+import type { SwitchPlan } from './thread-switches.ts'
 
 /**
  * The process port: all that the kernel knows about a running program. A process only reacts. It receives inputs at a
@@ -120,6 +121,8 @@ export type ProcessInput =
    * `container` is the memory limit of its container, which kills the process beyond it.
    */
   | { kind: 'limit'; memory: number | null; disk: number | null; container?: number }
+  /** [F35] From now on, switch threads by this plan; null: only where they block. */
+  | { kind: 'switches'; plan: SwitchPlan | null }
   /**
    * A file of one of the process's volumes: sent before the start, and whenever another process has written it. null:
    * removed.
@@ -163,6 +166,8 @@ export type ProcessOutput =
   | { kind: 'problem'; code: string; message: string; file?: string; line?: number }
   /** The call `what`, made at that line, has blocked the event loop since `since` (SPEC T4). */
   | { kind: 'blocked'; since: Ns; what: string; file?: string; line?: number }
+  /** [F35] See the event `thread.switch`. */
+  | { kind: 'switched'; file: string; line: number; visit: number; other: string }
   /** A health check has ended. `lacks`: what a lab could not do for it, so that its code means nothing. */
   | { kind: 'checked'; code: number; output: string; lacks?: string }
   /** The result of a line in the console. */

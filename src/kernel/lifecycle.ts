@@ -20,6 +20,7 @@ import { processSpec } from './process-spec.ts'
 import { giveVolumes } from './volumes.ts'
 import type { ProcessState, State } from './state.ts'
 import type { EventOf } from '../contract/events.ts'
+import { giveSwitchPlan } from './faults/thread-switches.ts'
 
 /** Compose's grace period between SIGTERM and SIGKILL. */
 const STOP_GRACE = 10_000
@@ -166,6 +167,7 @@ export function start(k: Kernel, p: number): void {
 function begin(k: Kernel, p: number): void {
   if (!k.handles[p]) return
   giveLimits(k, p)
+  giveSwitchPlan(k, p)
   giveVolumes(k, p)
   give(k, p, { kind: 'start' })
   giveBrokerFaults(k, p)

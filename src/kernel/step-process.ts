@@ -186,6 +186,11 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       emit(k, 'process.blocked', process.name, { since, what, file, line })
       return
     }
+    case 'switched': {
+      const { file, line, visit, other } = output
+      emit(k, 'thread.switch', process.name, { file, line, visit, other })
+      return
+    }
     case 'eval': {
       const { id, outcome, text } = output
       emit(k, 'eval', process.name, { id, outcome, text })

@@ -20,6 +20,7 @@ export interface EntryPoints {
   on_resolved: PyCallable
   on_signal: PyCallable
   on_eval: PyCallable
+  on_switches: PyCallable
   begin: PyCallable
   next_segment: PyCallable
   run: PyCallable

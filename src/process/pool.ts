@@ -32,6 +32,7 @@ const ENTRY_NAMES = [
   'on_resolved',
   'on_signal',
   'on_eval',
+  'on_switches',
   'begin',
   'next_segment',
   'run',

@@ -486,6 +486,9 @@ export class PyodideProcess implements Process {
       case 'limit':
         this.limit(input.memory, input.disk, input.container)
         break
+      case 'switches':
+        entry.on_switches(JSON.stringify(input.plan))
+        break
       case 'eval':
         entry.on_eval(input.id, input.code)
         break

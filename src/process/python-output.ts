@@ -31,6 +31,10 @@ export function toOutput(kind: string, number: number, payload: unknown): Proces
       const [since, file, what] = (payload as string).split('\n')
       return { kind, since: Number(since), what: what!, ...(file ? { file, line: number } : {}) }
     }
+    case 'switched': {
+      const [visit, file, other] = (payload as string).split('\n')
+      return { kind, file: file!, line: number, visit: Number(visit), other: other! }
+    }
     case 'eval': {
       const [id, outcome, ...text] = (payload as string).split('\n')
       return { kind, id: id!, outcome: outcome as EvalOutcome, text: text.join('\n') }

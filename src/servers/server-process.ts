@@ -154,6 +154,7 @@ function take<S>(
       return
     }
     case 'limit':
+    case 'switches':
   }
 }
 

@@ -154,6 +154,7 @@ const SPECS: { [T in FaultType]: fc.Arbitrary<FaultSpec & { type: T }> } = {
   clock_jump: fc.record({ type: is('clock_jump'), offset: fc.integer({ min: -9e7, max: 9e7 }) }),
   memory_limit: fc.record({ type: is('memory_limit'), limit: fc.nat(100) }),
   disk_full: fc.record({ type: is('disk_full'), free: some(fc.nat(100)) }),
+  thread_switches: fc.record({ type: is('thread_switches'), schedule: some(fc.nat(5)) }),
   leader_election: fc.record({ type: is('leader_election'), downtime: some(fc.nat(100)) }),
   slow_broker: fc.record({ type: is('slow_broker'), delay: fc.nat(100) }),
   rebalance: fc.record({ type: is('rebalance'), every: some(fc.integer({ min: 1, max: 100 })) }),

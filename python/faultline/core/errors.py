@@ -39,6 +39,11 @@ def _is_own(filename, own):
     return filename.startswith(own) and not filename.startswith(('/usr/lib/', '/lib/'))
 
 
+def is_own_file(filename: str) -> bool:
+    """Whether a file is one of the learner's own."""
+    return _is_own(filename, _own_files())
+
+
 def user_frame(frame):
     """The innermost frame of the learner's own files below `frame`, or None."""
     own = _own_files()

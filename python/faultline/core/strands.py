@@ -1,17 +1,19 @@
 """Strands: parts of a program that take turns in one interpreter. Each has its own WebAssembly stack.
 
 Every thread is a strand, and so is each turn of an event loop. A strand runs until it ends or parks (JSPI suspends its
-stack). Then the JavaScript side (src/process/stacks.ts) calls `next_segment` to learn what runs next. A strand is never
-interrupted: it switches only where a real thread could block. Virtual time stands still while any strand is ready.
+stack). Then the JavaScript side (src/process/stacks.ts) calls `next_segment` to learn what runs next. A strand switches
+only where a real thread could block, unless a fault preempts it (emulation/thread_switches.py). Virtual time stands still while any strand is ready.
 
 SPEC T4: a call that parks a thread's strand blocks only that thread; one that parks a loop's turn blocks only that loop.
 """
 
 import asyncio
 import collections
+import contextvars
 import heapq
 import itertools
 import sys
+from collections.abc import Callable
 
 from .errors import Livelock, refuse_blocking, user_frame, works_for_the_machine
 from .machine import machine
@@ -68,6 +70,7 @@ class Scheduler:
         self.segments_at = -1
         self.patience = SEGMENTS_PER_INSTANT - WATCHED_SEGMENTS  # the segments after which `pauses` is asked
         self.polling = None  # core/clock_polling.py
+        self.preempts = False  # emulation/thread_switches.py
 
 
 scheduler = Scheduler()
@@ -291,6 +294,17 @@ def note_signal():
 
 
 # -- work of a thread on a loop's stack ----------------------------------------------------------------------------------
+def dispatch(loop: asyncio.AbstractEventLoop, work: Callable[..., None], *args: object) -> None:
+    """Schedules `work`, which calls `as_worker`. It gets a new context, because a pool's threads do not see the caller's variables.
+
+    While threads are preempted it gets a strand of its own, so that it can start when the loop has been switched out.
+    """
+    if scheduler.preempts:
+        spawn(lambda: contextvars.Context().run(work, *args), Identity())
+    else:
+        loop.call_soon(work, *args, context=contextvars.Context())
+
+
 def as_worker(identity, loop, func, *args):
     """Calls `func` in the thread `identity`, but within a turn of `loop` and on its stack, because most calls never block.
 
@@ -299,7 +313,7 @@ def as_worker(identity, loop, func, *args):
     from asyncio import events
     s = scheduler
     turn = s.current
-    strand = s.current = Strand(identity, None, loop)
+    strand = s.current = Strand(identity, None, loop if events._get_running_loop() is loop else None)
     events._set_running_loop(None)
     try:
         return func(*args)

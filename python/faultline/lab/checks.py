@@ -9,8 +9,11 @@ MARKERS = (
     'points(n): what the check is worth (default: 1)',
     'hint(text): what to show a learner whose code fails it',
     'seeds(a, b, ...): the seeds on which it runs, instead of the lesson\'s',
+    'races(schedules=16): also runs it with threads that interrupt each other, in this many ways',
     'hidden: learners do not see its title or its explanation',
 )
+
+SCHEDULES = 16
 
 
 def seeds_of(definition):
@@ -69,6 +72,19 @@ def hint_of(item):
     if len(marker.args) != 1 or not isinstance(marker.args[0], str):
         _wrong(item, 'hint(...) takes one text, such as hint("Give the call a timeout.")')
     return marker.args[0]
+
+
+def schedules_of(item: pytest.Item) -> int:
+    """Returns the number of thread schedules that a check tries; 0 if it is not marked `races`."""
+    marker = item.get_closest_marker('races')
+    if marker is None:
+        return 0
+    given = [*marker.args, *marker.kwargs.values()] or [SCHEDULES]
+    if len(given) != 1 or set(marker.kwargs) - {'schedules'} or type(given[0]) is not int or not 1 <= given[0] <= 1000:
+        _wrong(item, 'races takes at most a number of schedules from 1 to 1,000, such as races(schedules=50)')
+    if 'lab' not in item.fixturenames:
+        _wrong(item, 'races needs a check that uses the `lab` fixture')
+    return given[0]
 
 
 def is_hidden(item):

@@ -11,7 +11,7 @@ from .bill import Bill
 from .experiments import CHECKS, Experiment, files_of
 from .learner_tests import TestRun
 from .records import Event, Response
-from .wire import ask
+from .wire import LabError, ask
 
 if TYPE_CHECKING:
     from .bad_inputs import BadInput
@@ -121,6 +121,21 @@ class Lab:
         """Sends `times` requests at one instant and waits for all of them. Returns a list of Response, in order."""
         __tracebackhide__ = True
         return self._send(method, url, json, body, headers, timeout, times=times, every=0)
+
+    def at_once(self, *requests: tuple, headers: dict[str, str] | None = None, timeout: float = 30) -> list[Response]:
+        """Sends different requests at one instant and waits for all of them. Returns a list of Response, in order.
+
+        Each is a tuple (method, url), (method, url, json) or (method, url, json, headers). `headers` are for all of them.
+        """
+        __tracebackhide__ = True
+        sent = []
+        for request in requests:
+            if not isinstance(request, (tuple, list)) or not 2 <= len(request) <= 4 or not all(isinstance(part, str) for part in request[:2]):
+                raise LabError(f'lab.at_once(): {request!r} is not a request; write each as an argument such as ("POST", url, json)')
+            method, url, json, own = (*request, None, None)[:4]
+            sent.append({'method': method, 'url': url, **_content(json, None, {**(headers or {}), **(own or {})}), 'timeout': timeout})
+        answers = self._ask('at_once', requests=sent)['responses']
+        return [Response(one['method'], one['url'], answer) for one, answer in zip(sent, answers, strict=True)]
 
     def load(self, url, every=1.0, for_=600, method='GET', json=None, *, body=None, headers=None, timeout=30):
         """Sends a request every `every` virtual seconds for `for_` seconds, without waiting for the responses in between.

@@ -10,7 +10,7 @@ import pytest
 from ..core import signals
 from ..core.machine import machine
 from ..patches import pytest_fixtures
-from . import checks, failure_message, resumed_session
+from . import checks, failure_message, racing_checks, resumed_session
 from .lab import Lab
 from .wire import LabDidNotStart, ask
 
@@ -43,6 +43,8 @@ def pytest_collection_modifyitems(items):
 def pytest_collection_finish(session):
     try:
         described = [checks.describe(item) for item in session.items]
+        for item in session.items:
+            checks.schedules_of(item)
     except pytest.UsageError as error:
         ask('broken', message=str(error))
         raise
@@ -93,7 +95,9 @@ def lab(request, lab_seed):
     answer = ask('open', seed=lab_seed)
     if answer['problem']:
         raise LabDidNotStart('\n'.join([answer['problem'], *answer['log']]), pytrace=False)
-    return Lab(lab_seed, answer['now'])
+    world = Lab(lab_seed, answer['now'])
+    racing_checks.prepare(request.node, world, answer['steered'])
+    return world
 
 
 # -- results ---------------------------------------------------------------------------------------------------------
@@ -102,9 +106,23 @@ def pytest_runtest_protocol(item):
     global _interruptions
     _interruptions = 0
     # The same check may run again (SPEC E9).
-    item.stash[_RESULT] = {'outcome': 'passed', 'message': '', 'explanation': '', 'hint': '', 'looked_at': []}
+    _new_result(item)
     ask('started', **checks.describe(item))
     return (yield)
+
+
+def _new_result(item: pytest.Item) -> dict:
+    item.stash[_RESULT] = {'outcome': 'passed', 'message': '', 'explanation': '', 'hint': '', 'looked_at': []}
+    return item.stash[_RESULT]
+
+
+@pytest.hookimpl(specname='pytest_runtest_protocol', tryfirst=True)
+def pytest_runtest_protocol_with_races(item: pytest.Item, nextitem: pytest.Item | None) -> bool | None:
+    if not checks.schedules_of(item):
+        return None
+    result = racing_checks.run(item, nextitem, _new_result)
+    ask('finished', **{**checks.describe(item), **result})
+    return True
 
 
 @pytest.hookimpl(wrapper=True)
@@ -115,7 +133,7 @@ def pytest_runtest_makereport(item, call):
         result.update(_failure(item, call, report))
     elif report.skipped and result['outcome'] == 'passed':
         result.update(outcome='skipped', message=_reason(report))
-    if report.when == 'teardown':
+    if report.when == 'teardown' and not checks.schedules_of(item):
         ask('finished', **{**checks.describe(item), **result})
     return report
 

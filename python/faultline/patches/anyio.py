@@ -1,13 +1,13 @@
 """anyio's worker threads, in which `def` endpoints and dependencies run. Each call uses the loop's own stack until it blocks."""
 
 import asyncio
-from contextvars import Context, copy_context
+from contextvars import copy_context
 
 from anyio import CancelScope
 from anyio._backends._asyncio import AsyncIOBackend, set_current_async_library, threadlocals
 from anyio.lowlevel import EventLoopToken
 
-from ..core.strands import as_worker
+from ..core.strands import as_worker, dispatch
 from ..core.work import of_context, take_up
 from ..threads.workers import WorkerThread, report
 
@@ -51,7 +51,7 @@ def install():
                 context = copy_context()
                 context.run(set_current_async_library, None)
                 kept = scope if abandon_on_cancel or scope._parent_scope is None else scope._parent_scope
-                loop.call_soon(work, loop, future, kept, func, args, context, context=Context())
+                dispatch(loop, work, loop, future, kept, func, args, context)
                 return await future
 
     AsyncIOBackend.run_sync_in_worker_thread = classmethod(run_sync_in_worker_thread)

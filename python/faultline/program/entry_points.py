@@ -163,6 +163,14 @@ def on_signal(number, is_init, in_pod):
     return True
 
 
+def on_switches(plan: str) -> None:
+    """`plan`: a SwitchPlan or null, as JSON."""
+    import json
+
+    from ..emulation import thread_switches
+    thread_switches.configure(json.loads(plan))
+
+
 def collect():
     """Runs the garbage collector. The kernel calls this between two steps (SPEC T5)."""
     gc.collect()

@@ -4,12 +4,11 @@ as_worker). Most `def` endpoints never block, and an idle worker needs no stack.
 
 import asyncio
 import collections
-import contextvars
 import os
 import threading
 
 from ..core.machine import machine
-from ..core.strands import Identity, as_worker
+from ..core.strands import Identity, as_worker, dispatch
 from ..core.work import take_up
 
 
@@ -52,8 +51,7 @@ class WorkerPool:
         if not self._waiting or not (self._idle or self._made < self._size):
             return
         worker = self._idle.pop() if self._idle else self._make()
-        # A new context, because threads of a pool do not see the caller's variables.
-        self._loop.call_soon(self._run, worker, *self._waiting.popleft(), context=contextvars.Context())
+        dispatch(self._loop, self._run, worker, *self._waiting.popleft())
 
     def _make(self):
         worker = WorkerThread(f'{self._name}_{self._made}')

@@ -3,7 +3,7 @@
 A frame is `16 03 03 <length>` with MARK, JSON and a line feed, or an alert, `15 03 03 00 02 <level> <description>`. The line
 feed is for servers without TLS that read lines, which must not wait for one. (OpenSSL's random bytes usually contain one.) After
 the last frame of a direction (the client's `finished`, the server's `ticket`), the application's bytes follow unchanged.
-The kernel reads the same frames: src/sim/net/tls-frames.ts.
+The kernel reads the same frames: src/kernel/net/tls-frames.ts.
 """
 
 import json

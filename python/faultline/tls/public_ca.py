@@ -1,4 +1,4 @@
-"""The certificate authority of the outside world: the kernel signs with its key (src/sim/net/public-ca.ts)."""
+"""The certificate authority of the outside world: the kernel signs with its key (src/kernel/net/public-ca.ts)."""
 
 PUBLIC_CA = """\
 # Faultline Public CA: signs the certificates of the simulated outside world. It means nothing outside of a lab.

@@ -5,6 +5,7 @@ import { namedRequest, type Failure } from './named-request.ts'
 
 /** The most events for one failing check. */
 const MAX_EVENTS = 24
+const MAX_SWITCHES = 4
 
 /**
  * The events that show why a check failed, the most telling first: the answers that it was examining with their
@@ -19,6 +20,7 @@ function tellingEvents(events: readonly LabEvent[], lookedAt: number[]): number[
     if (request !== undefined) told.add(request.seq)
     for (const seq of meanwhile(events, request?.seq ?? answer.seq, answer.seq)) told.add(seq)
   }
+  for (const { seq } of events.filter(({ kind }) => kind === 'thread.switch').slice(0, MAX_SWITCHES)) told.add(seq)
   for (const event of events) if (isBreakage(event)) told.add(event.seq)
   for (const event of events) if (event.kind === 'fault.arm') told.add(event.seq)
   return [...told].slice(0, MAX_EVENTS)

@@ -113,6 +113,7 @@ const judgeRequestSchema = z.discriminatedUnion('op', [
     every: seconds,
     seconds,
   }),
+  z.object({ op: z.literal('at_once'), requests: z.array(z.object(httpShape)) }),
   z.object({ op: z.literal('arm'), spec: z.looseObject({ type: z.string() }), scope: z.looseObject({}) }),
   z.object({ op: z.literal('clear'), id: z.string() }),
   z.object({

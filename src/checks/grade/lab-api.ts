@@ -77,6 +77,8 @@ export class LabApi {
         return {}
       case 'send':
         return { responses: await this.#requests.send(request) }
+      case 'at_once':
+        return { responses: await this.#requests.sendAtOnce(request.requests) }
       case 'kubectl':
         return { result: await this.#cluster.kubectl(request) }
       case 'deploy':

@@ -68,6 +68,13 @@ export class RequestSender {
     return this.#answers(sent, request)
   }
 
+  /** Sends different requests at one instant. */
+  sendAtOnce(requests: Request[]): Promise<Answered[]> {
+    this.#size = 0
+    const sent = requests.map((request) => this.#dispatch(request))
+    return this.#answers(sent, { timeout: Math.max(0, ...requests.map(({ timeout }) => timeout)) })
+  }
+
   /** Sends a request at a steady rate, for as long as `goesOn` says so before each. */
   async sendWhile(request: Request & { every: number }, goesOn: () => boolean): Promise<Answered[]> {
     this.#size = 0
@@ -81,7 +88,7 @@ export class RequestSender {
     return this.#answers(sent, request)
   }
 
-  async #answers(sent: { id: string; at: Ns }[], { timeout }: Request): Promise<Answered[]> {
+  async #answers(sent: { id: string; at: Ns }[], { timeout }: Pick<Request, 'timeout'>): Promise<Answered[]> {
     await this.#settle(sent, msToNs(timeout * 1000))
     this.#refuseTooMuch()
     return sent.map((one) => this.#answer(one))

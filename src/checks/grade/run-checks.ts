@@ -213,7 +213,12 @@ class Session {
     this.#world = world
     this.#opened = { labApi, world, at: world.now }
     this.#notStarted = notStarted
-    return { now: world.now, problem: notStarted?.problem ?? '', log: notStarted?.log ?? [] }
+    return {
+      now: world.now,
+      problem: notStarted?.problem ?? '',
+      log: notStarted?.log ?? [],
+      steered: this.#deps.isSteered === true,
+    }
   }
 
   /** Runs an experiment. The check continues in the experiment's world. */

@@ -13,6 +13,7 @@ import { tellLimits } from './resource-limits.ts'
 import { choose } from './scope.ts'
 import { armTrigger } from './fault-triggers.ts'
 import { isTriggered } from './process-faults.ts'
+import { tellSwitchPlans } from './thread-switches.ts'
 
 /** Arms a fault, last in the order. It replaces a fault with the same id. */
 export function arm(k: Kernel, id: string, spec: FaultSpec, scope: FaultScope): void {
@@ -52,6 +53,7 @@ function takeEffect(k: Kernel, fault: FaultState): void {
   else if (fault.spec.type === 'clock_jump') jump(k, fault, fault.spec.offset)
   else if (isBrokerFault(fault.spec.type)) tellBrokers(k, fault, false)
   else if (fault.spec.type === 'memory_limit' || fault.spec.type === 'disk_full') tellLimits(k, fault)
+  else if (fault.spec.type === 'thread_switches') tellSwitchPlans(k, fault)
 }
 
 export function clear(k: Kernel, id: string, reason: 'command' | 'duration'): void {

@@ -8,6 +8,7 @@ import { retime } from './clock-skew.ts'
 import { isHung } from './hang.ts'
 import { tellLimits } from './resource-limits.ts'
 import { onLink } from './scope.ts'
+import { tellSwitchPlans } from './thread-switches.ts'
 
 /** Undoes a fault: everything that it held back continues, in its original order. */
 export function undoFault(k: Kernel, fault: FaultState): void {
@@ -32,6 +33,9 @@ export function undoFault(k: Kernel, fault: FaultState): void {
     case 'memory_limit':
     case 'disk_full':
       tellLimits(k, fault)
+      return
+    case 'thread_switches':
+      tellSwitchPlans(k, fault)
       return
     case 'leader_election':
     case 'slow_broker':

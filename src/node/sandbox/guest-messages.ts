@@ -46,6 +46,7 @@ const FIELDS: Record<Exclude<ProcessOutput['kind'], OfServers>, Record<string, K
   worked: {},
   problem: { code: 'string', message: 'string' },
   blocked: { since: 'number', what: 'string' },
+  switched: { file: 'string', line: 'number', visit: 'number', other: 'string' },
   model: {},
   eval: { id: 'string', outcome: 'string', text: 'string' },
   checked: { code: 'number', output: 'string' },

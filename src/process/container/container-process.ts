@@ -29,7 +29,8 @@ type Exit = Extract<ProcessOutput, { kind: 'exit' }>
 interface OwnState {
   /** How many programs and checks have started. */
   started: number
-  limit: Extract<ProcessInput, { kind: 'limit' }> | null
+  /** The latest of these inputs, which each new program gets before it starts. */
+  settings: Partial<Record<'limit' | 'switches', ProcessInput>>
   /** The end of the last program, which explains the container's end if the codes are the same. */
   lastExit: Exit | null
   /** `lacks`: what a lab could not do for it. */
@@ -55,7 +56,7 @@ export class ContainerProcess implements Process {
   readonly #sockets = new SocketTable()
   #sessions = new Map<string, Session>()
   #programs: Program[] = []
-  #own: OwnState = { started: 0, limit: null, lastExit: null, check: null }
+  #own: OwnState = { started: 0, settings: {}, lastExit: null, check: null }
   #outputs: ProcessOutput[] = []
   #now: Ns = 0
   #isOver = false
@@ -109,8 +110,8 @@ export class ContainerProcess implements Process {
       this.#endCheck()
       this.#own.check = { deadline: this.#now + input.timeout, output: '' }
       this.#open(CHECK, input.argv)
-    } else if (input.kind === 'limit') {
-      this.#own.limit = input
+    } else if (input.kind === 'limit' || input.kind === 'switches') {
+      this.#own.settings = { ...this.#own.settings, [input.kind]: input }
       for (const program of this.#programs) program.give(input)
     } else if (input.kind === 'eval') {
       const program = this.#programs.findLast(({ state }) => state.session === MAIN)
@@ -211,7 +212,7 @@ export class ContainerProcess implements Process {
     const left = leftOf(this.#disk.entries, this.#spec.volumes)
     const listing = new Map(left.map(([path]) => [path, this.#disk.entries.get(path)!]))
     const own = { argv, env, cwd, left, stdin, entropy: this.#entropy(`program ${id}`), hasInit: pid !== 1 }
-    const inbox: ProcessInput[] = [...(this.#own.limit ? [this.#own.limit] : []), { kind: 'start' }]
+    const inbox: ProcessInput[] = [...Object.values(this.#own.settings), { kind: 'start' }]
     this.#programs.push(
       new Program({ id, session, pid, routes, own, inbox, deadline: Infinity, listing, version: -1, since: 'nothing' }),
     )
@@ -304,8 +305,8 @@ export class ContainerProcess implements Process {
   }
 
   restore(checkpoint: unknown): void {
-    const { entries, version, sockets, sessions, programs, started, limit, lastExit, check } = checkpoint as Snapshot
-    this.#own = structuredClone({ started, limit, lastExit, check })
+    const { entries, version, sockets, sessions, programs, started, settings, lastExit, check } = checkpoint as Snapshot
+    this.#own = structuredClone({ started, settings, lastExit, check })
     this.#disk.reset(entries, version)
     this.#sockets.state = structuredClone(sockets)
     this.#sessions = new Map(sessions.map(([name, state]) => [name, Session.at(state, this.#sessions.get(name))]))

@@ -46,7 +46,8 @@ export class ProcessTree implements Process {
     const table = this.#table
     if (table.isUsed) {
       for (const input of inputs) {
-        const receivers = input.kind === 'limit' ? table.members : table.sockets.receiversOf(input)
+        const receivers =
+          input.kind === 'limit' || input.kind === 'switches' ? table.members : table.sockets.receiversOf(input)
         for (const member of receivers) member.inputs.push(input)
       }
       return this.#takeTurns(step)

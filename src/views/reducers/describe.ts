@@ -70,6 +70,8 @@ export function faultText(spec: FaultSpec): string {
       return `${spec.limit} MiB of memory`
     case 'disk_full':
       return spec.free ? `${spec.free} KiB of disk left` : 'disk full'
+    case 'thread_switches':
+      return `thread switches${spec.at ? ` at ${spec.at.join(', ')}` : ''}${spec.schedule ? `, schedule ${spec.schedule}` : ''}`
     case 'leader_election':
       return `leader lost${spec.channel ? ` on ${spec.channel}` : ''}${spec.downtime ? ` for ${msText(spec.downtime)}` : ''}`
     case 'slow_broker':
@@ -220,6 +222,8 @@ function wordsOf(event: LabEvent): string {
       return event.outcome === 'more' ? 'the code continues' : firstLine(event.text) || 'done'
     case 'process.blocked':
       return `${KIND_PREFIXES[event.kind]}for ${durationText(event.t - event.since)} by ${event.what}${event.file ? ` (${event.file}${event.line ? `:${event.line}` : ''})` : ''}`
+    case 'thread.switch':
+      return `a thread was interrupted at ${event.file}:${event.line}${event.other && `, while another ran ${event.other}`}`
     case 'net.listen':
       return `listens on port ${event.port}`
     case 'net.unlisten':

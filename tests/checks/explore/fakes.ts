@@ -56,6 +56,7 @@ export function front(
           i.kind === 'replay' ||
           i.kind === 'fault' ||
           i.kind === 'fault_over' ||
+          i.kind === 'switches' ||
           i.kind === 'environment_gone'
         )
           continue

@@ -27,6 +27,7 @@ const TEXTS: [FaultSpec, string][] = [
   [{ type: 'clock_jump', offset: 60_000 }, 'clock jump of +1 min'],
   [{ type: 'memory_limit', limit: 64 }, '64 MiB of memory'],
   [{ type: 'disk_full' }, 'disk full'],
+  [{ type: 'thread_switches', at: ['main.py:12'], schedule: 3 }, 'thread switches at main.py:12, schedule 3'],
   [{ type: 'cold_start', startupDelay: 4000 }, 'starts 4 s later'],
   [{ type: 'leader_election', channel: 'orders', downtime: 2000 }, 'leader lost on orders for 2 s'],
   [{ type: 'slow_broker', delay: 50 }, 'responds 50 ms later'],

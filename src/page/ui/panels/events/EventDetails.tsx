@@ -20,9 +20,8 @@ export function EventDetails({ event, onClose }: { event: LabEvent; onClose(): v
           <X aria-hidden />
         </IconButton>
       </header>
-      {(event.kind === 'problem' || event.kind === 'process.blocked') && event.file !== undefined && (
-        <OpenFile process={event.process} file={event.file} line={event.line ?? 1} />
-      )}
+      {(event.kind === 'problem' || event.kind === 'process.blocked' || event.kind === 'thread.switch') &&
+        event.file !== undefined && <OpenFile process={event.process} file={event.file} line={event.line ?? 1} />}
       <StopAtNext event={event} />
       <dl>
         <Row name="event">{`${event.seq}, ${event.kind}`}</Row>

@@ -32,6 +32,7 @@ export function groupOf(kind: EventKind): Group {
     case 'cluster':
       return 'processes'
     case 'fault':
+    case 'thread':
       return 'faults'
     case 'problem':
     case 'alert':

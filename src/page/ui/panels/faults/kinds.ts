@@ -317,6 +317,16 @@ export const FAULT_KINDS: readonly FaultKind[] = [
     says: 'It takes longer to start.',
     numbers: [ms('startupDelay', 'Delay', '5000')],
   },
+  {
+    type: 'thread_switches',
+    title: 'Thread switches',
+    says: 'Its threads interrupt each other, as on a real machine. Send several requests at once.',
+    numbers: [
+      ms('pause', 'Each pause'),
+      { key: 'schedule', label: 'Random schedule', unit: '', initial: '', optional: true },
+    ],
+    texts: [{ key: 'at', label: 'Only at', placeholder: 'main.py:12', list: true }],
+  },
   // in a broker
   {
     type: 'leader_election',

@@ -28,6 +28,7 @@ const SHORT = {
   reorder: 'reordered',
   memory_limit: 'memory limit',
   disk_full: 'disk full',
+  thread_switches: 'races',
   leader_election: 'no leader',
   rebalance: 'rebalance',
   redelivery: 'redelivery',
