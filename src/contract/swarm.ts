@@ -56,6 +56,8 @@ const scenarioSchema = z.object({
   anomalies: z.optional(z.array(z.enum(ANOMALIES))),
   /** Whether a response with status 500 is a failure even while a fault is active. */
   unhandled: z.optional(z.boolean()),
+  /** Whether every run with faults also switches threads (F35). */
+  races: z.optional(z.boolean()),
 })
 export type Scenario = z.infer<typeof scenarioSchema>
 

@@ -116,6 +116,13 @@ export function drawSchedule(seed: number, targets: Targets, length: Ns): Inject
   return drawn.sort((a, b) => a.at - b.at)
 }
 
+/** [F35] Switches the threads of all services throughout a run. Odd seeds switch at every point, the others at random. */
+export function threadSwitches(seed: number, length: Ns): Injected {
+  const id = 'swarm-threads'
+  const spec = { type: 'thread_switches', schedule: seed % 2 === 0 ? Math.abs(seed) : 0 } as const
+  return { at: 0, kind: 'fault', id, command: { type: 'arm', id, spec, scope: { duration: length / MS } } }
+}
+
 function kindsFor({ links, crash, processes }: Targets): string[] {
   return [
     ...(links.length > 0 ? Object.keys(LINK_FAULTS) : []),

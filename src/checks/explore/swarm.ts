@@ -2,7 +2,7 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import { signatureOf, type Violation } from './violation.ts'
-import { drawSchedule, lasts, shorter, type Targets } from './random-faults.ts'
+import { drawSchedule, lasts, shorter, threadSwitches, type Targets } from './random-faults.ts'
 import { play, type Played } from './play-scenario.ts'
 import { commandsOf, type Injected, type Schedule } from './schedule.ts'
 import type { PlannedRequest, Scenario } from './scenario.ts'
@@ -58,7 +58,8 @@ export class Swarm {
   async run(seed: number, anew = false): Promise<SeedRun> {
     const booted = await this.#prepare(seed)
     if (booted.problem !== null) return notStarted(seed, booted)
-    const injected = drawSchedule(seed, booted.targets, this.#deps.scenario.length)
+    const { length, races } = this.#deps.scenario
+    const injected = [...(races ? [threadSwitches(seed, length)] : []), ...drawSchedule(seed, booted.targets, length)]
     if (anew) await this.#bootAnew(booted)
     return this.#play(booted, seed, injected, anew)
   }

@@ -54,6 +54,7 @@ const swarmSchema = scenarioSchema.extend({
     .optional()
     .describe('What must not happen to the messages of a log, such as [lost-write, skip]'),
   unhandled: z.boolean().optional().describe('Whether status 500 is a failure even during a fault: true or false'),
+  races: z.boolean().optional().describe('Whether threads also interrupt each other in every run: true or false'),
   for: duration.optional().describe('How long faults are injected for, such as 10s'),
 })
 const exploreSchema = scenarioSchema.extend({
@@ -74,7 +75,14 @@ function readFields(name: ScenarioFile, text: string, file: string, problems: So
   }
   const { data, lineOf } = readYaml(text, exploreSchema, file, problems)
   return {
-    data: data && { ...data, setup: data.setup ?? [], for: undefined, anomalies: undefined, unhandled: undefined },
+    data: data && {
+      ...data,
+      setup: data.setup ?? [],
+      for: undefined,
+      anomalies: undefined,
+      unhandled: undefined,
+      races: undefined,
+    },
     lineOf,
   }
 }
@@ -141,6 +149,7 @@ export function parseScenario(
     crash: read.crash ?? null,
     anomalies: read.anomalies ?? [],
     ...(read.unhandled === undefined ? {} : { unhandled: read.unhandled }),
+    ...(read.races && { races: true }),
   }
 }
 

@@ -126,10 +126,10 @@ async function scenarioOf(
   sandboxes: SearchSandbox[],
 ): Promise<{ scenario: Scenario; source: string }> {
   const { written, source } = await resolveScenario(dir, 'swarm.yaml', options, target, sandboxes)
-  const { invariants, length, recovery, crash, anomalies, unhandled, kubectl } = written
+  const { invariants, length, recovery, crash, anomalies, unhandled, races, kubectl } = written
   const asked = source === "of the folder's checks" ? written.written.slice(0, MAX_GATHERED) : written.written
   const requests = planned(asked, length)
-  return { scenario: { requests, invariants, length, recovery, crash, anomalies, unhandled, kubectl }, source }
+  return { scenario: { requests, invariants, length, recovery, crash, anomalies, unhandled, races, kubectl }, source }
 }
 
 async function shrinkAll(sandbox: SearchSandbox, runs: SeedRun[]): Promise<Failure[]> {

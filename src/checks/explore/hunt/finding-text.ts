@@ -89,6 +89,8 @@ function effectOf(spec: FaultSpec, from: string, to: string): string {
     case 'clock_skew':
     case 'clock_jump':
       return `The clock on ${to} was wrong`
+    case 'thread_switches':
+      return 'Threads interrupted each other'
     case 'disk_full':
       return `The disk on ${to} was full`
     default:
