@@ -2,8 +2,9 @@ import * as z from 'zod/mini'
 import { filesSchema } from './files.ts'
 import type { EarlierEdition, Lesson } from './lesson.ts'
 
-/** The file in a lesson's folder, and beside its images in a site. */
+/** The file in a lesson's folder, and its compressed form beside the lesson's images in a site. */
 export const EARLIER_EDITIONS = 'earlier-editions.json'
+export const SERVED_EDITIONS = 'earlier-editions.json.gz'
 
 const earlierEditionSchema = z.object({
   start: filesSchema,

@@ -8,7 +8,7 @@ const SLICE = 32 * 1024
 
 /** Returns the content of a site's file, given the body of its response. It is decompressed while it arrives. */
 export async function contentOf(file: SiteFile, body: ReadableStream<Bytes>): Promise<Blob> {
-  const decode = file.xz !== undefined ? unxz : file.gz !== undefined ? gunzip : collected
+  const decode = file.xz !== undefined ? unxz : file.gz !== undefined ? gunzipBody : collected
   const content = await decode(body).catch(() => null)
   if (content?.size === file.size) return content
   throw damagedError(file)
@@ -20,7 +20,7 @@ export const damagedError = ({ path }: Pick<SiteFile, 'path'>): Error =>
 const collected = (stream: ReadableStream<Bytes>): Promise<Blob> => new Response(stream).blob()
 
 /** Some hosts send a .gz with Content-Encoding, and then the browser has decompressed it. Its first bytes tell. */
-async function gunzip(body: ReadableStream<Bytes>): Promise<Blob> {
+export async function gunzipBody(body: ReadableStream<Bytes>): Promise<Blob> {
   const [probe, whole] = body.tee()
   const reader = probe.getReader()
   const head: number[] = []

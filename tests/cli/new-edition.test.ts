@@ -24,7 +24,7 @@ it('[D14] archives each edition once, for the site and for grading', { timeout: 
   expect(loaded.earlier?.map(({ start }) => start[MAIN])).toEqual([first])
   expect(withCurrentStarter(loaded, { [MAIN]: first })).toEqual({ [MAIN]: `# Corrected.\n${first}` })
   expect(withCurrentStarter(loaded, { [MAIN]: 'mine' })).toEqual({ [MAIN]: 'mine' })
-  expect((await siteCourse(made.dir)).files.has(`${LESSON}/earlier-editions.json`)).toBe(true)
+  expect((await siteCourse(made.dir)).files.has(`${LESSON}/earlier-editions.json.gz`)).toBe(true)
 })
 
 it('[D14] does not replace a damaged archive', { timeout: 120_000 }, async () => {

@@ -1,4 +1,4 @@
-import { EARLIER_EDITIONS, earlierEditionsSchema, earlierEditionsText } from '../../contract/earlier-editions.ts'
+import { EARLIER_EDITIONS, earlierEditionsSchema } from '../../contract/earlier-editions.ts'
 import { isSame, textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { EarlierEdition, LoadedLesson } from '../../contract/lesson.ts'
@@ -16,12 +16,6 @@ export function readEarlierEditions(files: Files, problems: SourceProblem[]): Ea
     return []
   }
 }
-
-/** The files that a site serves under lessons/ID/. */
-export const servedFiles = ({ images, earlier }: LoadedLesson): Files => ({
-  ...images,
-  ...(earlier && { [EARLIER_EDITIONS]: earlierEditionsText(earlier) }),
-})
 
 /** Updates the files of a submission that the learner has left as an earlier starter had them. */
 export function withCurrentStarter(

@@ -3,6 +3,7 @@ import { catalogueOf } from '../../course/lesson/catalogue.ts'
 import type { Course } from '../../course/lesson/course.ts'
 import { countHints, exposuresIn, type Exposure } from '../../course/lesson/hide-solutions.ts'
 import { plural } from '../../lib/plural.ts'
+import { builtInEditions } from '../../course/lesson/edition-folders.ts'
 
 /** What `build` tells the instructor about the site that it has made of a course. */
 
@@ -21,6 +22,17 @@ export function noteOnOrder(course: Course): string[] {
     const later = lessons.slice(i + 1).filter((one) => buildsOn.includes(one.id))
     return later.length === 0 ? [] : [`${id} comes before what it builds on: ${later.map((one) => one.id).join(', ')}.`]
   })
+}
+
+/** [D20] Built-in lessons that have changed since the edition that the course keeps. */
+export function noteOnEditions({ lessons, editionOf }: Course): string[] {
+  const count = lessons.filter(
+    ({ id, isBuiltIn }) => isBuiltIn && builtInEditions().hasChanged(editionOf(id), id),
+  ).length
+  if (count === 0) return []
+  return [
+    `There is a newer edition of ${plural(count, 'built-in lesson')}. \`npx faultline editions\` shows what changes.`,
+  ]
 }
 
 /** [D11] `published`: the same lessons without their solutions. */

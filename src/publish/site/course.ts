@@ -6,7 +6,7 @@ import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { readCourse } from '../../course/lesson/course.ts'
 import { textOfCourse } from '../../course/lesson/course-text.ts'
-import { servedFiles } from '../../course/lesson/earlier-editions.ts'
+import { servedFiles } from './served-files.ts'
 import { withoutPool, withoutSolution } from '../../course/lesson/hide-solutions.ts'
 import { cardOf, jsonModule, lessonModule } from '../../course/lesson/page-modules.ts'
 import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
@@ -16,7 +16,7 @@ import { siteVersions } from '../../grading/editions/course.ts'
 import { problemsUnder, withoutRepeats } from '../../node/find-lessons.ts'
 import { packagesOfCourse } from '../../node/packages/course-packages.ts'
 import type { Look } from './branding.ts'
-import { noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
+import { noteOnEditions, noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
 import { worldScript } from './world-script.ts'
 
 /** A course in the form of the page: the data for its index.html, and the files beside it. */
@@ -97,7 +97,12 @@ export async function siteCourse(
     lessons: published,
     files,
     inPage: { version, versions, ...inPage },
-    notes: [...noteOnLinks(whole), ...noteOnOrder(read), ...(solutions ? [] : notesOnSolutions(whole, shown))],
+    notes: [
+      ...noteOnLinks(whole),
+      ...noteOnOrder(read),
+      ...noteOnEditions(read),
+      ...(solutions ? [] : notesOnSolutions(whole, shown)),
+    ],
     problems: withoutRepeats([
       ...problemsUnder(folder, read.problems),
       ...all.flatMap((one) => problemsUnder(one.folder, one.problems)),
