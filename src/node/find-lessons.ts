@@ -18,6 +18,7 @@ import {
 } from '../course/lesson/lesson-names.ts'
 import { listed } from '../lab/problems.ts'
 import { UsageError } from '../contract/usage-error.ts'
+import { isUnpackedEdition } from '../course/lesson/edition-folders.ts'
 
 /** How commands find the course and the lessons that their arguments name. */
 export interface LessonLocation {
@@ -131,9 +132,9 @@ export const worldOf = async (given: string): Promise<OutsideWorld | undefined> 
 /** The folder of a built-in lesson stands for that lesson in the user's course, if the course has it. */
 function placeOfFolder(folder: string, courseDir: string): LessonLocation {
   const real = fs.realpathSync(folder)
-  if (!real.startsWith(BUILT_IN_LESSONS + path.sep)) return { folder }
+  if (!real.startsWith(BUILT_IN_LESSONS + path.sep) && !isUnpackedEdition(folder)) return { folder }
   const course = courseAt(courseDir)
-  const chosen = course.lessons.find((one) => one.isBuiltIn && path.resolve(one.folder) === real)
+  const chosen = course.lessons.find((one) => one.isBuiltIn && real.endsWith(path.sep + path.normalize(one.id)))
   return chosen ? placeIn(course, chosen) : { folder }
 }
 

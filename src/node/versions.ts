@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { BUILT_IN_LESSONS, readCourse } from '../course/lesson/course.ts'
+import { readCourse } from '../course/lesson/course.ts'
 import { PREFIX } from '../course/lesson/lesson-names.ts'
 import { listFiles } from './system/files.ts'
 import { sourcesOf } from './system/imports.ts'
@@ -67,7 +67,9 @@ export async function courseVersion(courseDir: string): Promise<string> {
   const { folder, lessons, available } = readCourse(courseDir)
   const modules = available.parts.own.map((part) => `${part}/module.yaml`)
   const own = ['course.yaml', 'glossary.yaml', ...modules, ...available.lessons.own, '../sandbox-templates']
-  const builtIn = lessons.filter(({ isBuiltIn }) => isBuiltIn).flatMap(({ id }) => filesAt(BUILT_IN_LESSONS, id))
+  const builtIn = lessons
+    .filter(({ isBuiltIn }) => isBuiltIn)
+    .flatMap((one) => filesAt(path.join(one.folder, '..', '..'), one.id))
   return digestOf([
     ...own.flatMap((name) => filesAt(folder, name)),
     ...builtIn.map(({ name, file }) => ({ name: PREFIX + name, file })),

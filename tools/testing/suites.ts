@@ -148,7 +148,7 @@ export const SUITES: Suite[] = [
       (name) => `tests/${name}.test.ts`,
     ),
   },
-  { name: 'chosen-lessons', files: ['tests/cli/chosen-lessons.test.ts'] },
+  { name: 'chosen-lessons', files: ['tests/cli/chosen-lessons.test.ts', 'tests/cli/editions.test.ts'] },
   {
     name: 'school-operations',
     files: ['serve', 'backup', 'operations'].map((name) => `tests/school/${name}.test.ts`),

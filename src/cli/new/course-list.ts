@@ -1,15 +1,18 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { isSeq, parseDocument } from 'yaml'
+import { isSeq, parseDocument, type Document } from 'yaml'
 import type { CataloguePart } from '../../course/lesson/catalogue.ts'
 import type { Course } from '../../course/lesson/course.ts'
 import { PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
+import { builtInEditions } from '../../course/lesson/edition-folders.ts'
 
 /** Writes the `parts` of a course.yaml. */
 
 /** Names every lesson, so that choosing is deleting lines, and a newer Faultline adds none to a running course. */
 export const partsText = (parts: readonly CataloguePart[]): string =>
   [
+    '# Upgrades of Faultline leave this edition of the lessons as it is. `npx faultline editions` shows newer ones.',
+    `edition: ${builtInEditions().latest}`,
     '# Delete or move lines to choose and order the lessons. `npx faultline lessons` lists all that there are.',
     'parts:',
     ...parts.flatMap(({ id, title, lessons }) => [
@@ -21,13 +24,19 @@ export const partsText = (parts: readonly CataloguePart[]): string =>
   ].join('\n')
 
 /** Adds a name to the list at `keys` in course.yaml, and keeps the comments. Returns false if there is no list. */
-export function addToList(course: Course, keys: (string | number)[], name: string): boolean {
+export const addToList = (course: Course, keys: (string | number)[], name: string): boolean =>
+  editCourseFile(course, (document) => {
+    const list = document.getIn(keys, true)
+    if (isSeq(list)) list.add(document.createNode(name))
+    return isSeq(list)
+  })
+
+/** Changes course.yaml, and keeps its comments. `edit` returns false to leave it as it is. */
+export function editCourseFile(course: Course, edit: (document: Document) => boolean): boolean {
   const file = path.join(course.folder, 'course.yaml')
   const text = fs.readFileSync(file, 'utf8')
   const document = parseDocument(text)
-  const list = document.getIn(keys, true)
-  if (!isSeq(list)) return false
-  list.add(document.createNode(name))
+  if (!edit(document)) return false
   const written = document.toString({ flowCollectionPadding: false, lineWidth: 0 })
   fs.writeFileSync(file, text.includes('\r\n') ? written.replace(/\r?\n/g, '\r\n') : written)
   return true

@@ -6,6 +6,7 @@ import type { MutateCommand } from '../commands/mutate.ts'
 import { ending } from './help-examples.ts'
 import { asCount, asPort, asSeeds } from '../input/options.ts'
 import { JSON_OPTION, type Done } from './shared.ts'
+import type { EditionsCommand } from '../commands/editions.ts'
 
 /** Commands for those who write lessons. */
 export function addAuthoringCommands(program: Command, done: Done): void {
@@ -46,6 +47,21 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .addHelpText('after', ending('lessons'))
     .action(async (parts: string[], options: LessonsCommand) =>
       done((await import('../commands/lessons.ts')).lessonsCommand(parts, options)),
+    )
+
+  program
+    .command('editions')
+    .summary("show or adopt newer editions of a course's built-in lessons")
+    .description(
+      'A course keeps the edition of the built-in lessons with which it was made. This lists what newer editions change, and can adopt them.',
+    )
+    .argument('[lesson...]', 'only these lessons, by their names')
+    .option('--course <folder>', 'your course', '.')
+    .option('--diff', 'show every changed line')
+    .option('--adopt', 'record the latest edition in course.yaml')
+    .addHelpText('after', ending('editions'))
+    .action(async (lessons: string[], options: EditionsCommand) =>
+      done((await import('../commands/editions.ts')).editionsCommand(lessons, options)),
     )
 
   const make = program

@@ -10,6 +10,7 @@ export type Topic =
   | 'all'
   | 'check'
   | 'lessons'
+  | 'editions'
   | 'new'
   | 'author'
   | 'import'
@@ -83,6 +84,10 @@ export function examplesIn(dir: string): Record<Topic, string[]> {
       `npx faultline check ${lesson} --quick --json`,
     ],
     lessons: ['npx faultline lessons', 'npx faultline lessons faultline/resilience'],
+    editions: [
+      'npx faultline editions --course DIR',
+      'npx faultline editions faultline/project-1 --course DIR --adopt',
+    ],
     new: [
       'npx faultline new course my-course "REST APIs"',
       'npx faultline new course my-course "Reliable services" --from faultline/resilience faultline/observability',

@@ -8,6 +8,8 @@ import { lessonsOfPart, listedOrder, partsOfCourse } from './lesson-order.ts'
 import { outlineOf, type Available, type OutlineLesson, type OutlinePart } from './outline.ts'
 import { courseSchema, type CourseSettings } from './schema.ts'
 import { readYaml } from './yaml.ts'
+import { builtInEditions, folderInEdition } from './edition-folders.ts'
+import { recordedEditions, type EditionOf } from './recorded-editions.ts'
 
 /** Finds out what a course consists of, without reading its lessons. */
 export const BUILT_IN_LESSONS = join(BUILT_IN, 'lessons')
@@ -24,6 +26,7 @@ export interface Course {
   further: ReadonlySet<string>
   parts: OutlinePart[]
   available: Available
+  editionOf: EditionOf
   /** Everything that is wrong in course.yaml. Their paths are relative to `folder`. */
   problems: SourceProblem[]
   /** Those of the problems that also prevent grading. */
@@ -63,12 +66,13 @@ export function readCourse(courseDir: string): Course {
   const own = contentsOf(folder)
   // The grader in an autograder comes without lessons.
   const builtIn = isFolder(BUILT_IN_LESSONS) ? contentsOf(BUILT_IN_LESSONS) : { parts: [], lessons: [] }
+  const editionOf = recordedEditions(settings, builtIn.lessons, lineOf, fatal)
   const available = {
     parts: { own: own.parts, builtIn: builtIn.parts },
-    lessons: { own: own.lessons, builtIn: builtIn.lessons },
+    lessons: { own: own.lessons, builtIn: builtIn.lessons.filter((id) => builtInEditions().has(editionOf(id), id)) },
   }
   const isListed = data ? data.parts !== undefined : /^["']?parts["']?\s*:/m.test(text)
-  const course = { folder, settings, isListed, available }
+  const course = { folder, settings, isListed, available, editionOf }
   const misnamed: SourceProblem[] = []
   const furtherOf = (lessons: CourseLesson[]): Set<string> =>
     furtherStudyIn(settings.further ?? [], lessons, (i) => lineOf('further', i), misnamed)
@@ -90,10 +94,22 @@ export function readCourse(courseDir: string): Course {
         title,
         opening: opening === undefined ? undefined : { text: opening, line },
       }
-      return its.map((one, at) => ({ ...one, folder: folderOf(folder, one), order: at + 1, part }))
+      return its.map((one, at) => ({
+        ...one,
+        folder: one.isBuiltIn ? builtInFolder(course, one.id) : join(folder, one.id),
+        order: at + 1,
+        part,
+      }))
     })
   const further = furtherOf(lessons)
-  return { ...course, lessons, further, parts, problems: [...problems, ...omissions, ...misnamed], fatal: problems }
+  return {
+    ...course,
+    lessons,
+    further,
+    parts,
+    problems: [...fatal, ...problems, ...omissions, ...misnamed],
+    fatal: [...fatal, ...problems],
+  }
 }
 
 const DRAFTS_ALONE = {
@@ -121,11 +137,14 @@ function byItsFolder(course: Pick<Course, 'folder' | 'isListed'>, folder: string
 /** The number of a folder, by which it is sorted: 04-resilience -> 4. */
 const orderOf = (folder: string): number => Number(/^\d+/.exec(folder)?.[0] ?? 0)
 
-/** Built-in lessons are named from the working directory if they lie within it, as in node_modules/faultline. */
-function folderOf(course: string, { id, isBuiltIn }: OutlineLesson): string {
-  if (!isBuiltIn) return join(course, id)
-  const near = relative('.', join(BUILT_IN_LESSONS, id))
-  return near.startsWith('..') ? join(BUILT_IN_LESSONS, id) : near
+/**
+ * The folder of a built-in lesson in the course's edition. It is named from the working directory if it lies within
+ * that, as in node_modules/faultline.
+ */
+export function builtInFolder({ editionOf }: Pick<Course, 'editionOf'>, id: string): string {
+  const folder = folderInEdition(editionOf(id), id)
+  const near = relative('.', folder)
+  return near.startsWith('..') ? folder : near
 }
 
 /** The course's own module.yaml replaces that of a built-in part. */

@@ -57,10 +57,10 @@ async function load(place: CourseLesson, course: Course): Promise<LessonOnDisk> 
     title,
     part,
     // A course's template must not change a built-in lesson that uses one of the same name.
-    templates: await readTemplates(isBuiltIn ? [BUILT_IN] : [BUILT_IN, join(course.folder, '..')]),
+    templates: await readTemplates([BUILT_IN, isBuiltIn ? join(folder, '..', '..', '..') : join(course.folder, '..')]),
     ...targetsOf(course, id, isBuiltIn),
     unlinked,
-    continued: await earlierMilestones(folder, files, (other) => readFiles(other, []), unreadable),
+    continued: await earlierMilestones(folder, files, course, (other) => readFiles(other, []), unreadable),
     extras: await extrasFor(textOf(files, 'lesson.md') ?? ''),
   })
   const { title: name, reports, guards = isBuiltIn } = course.settings

@@ -1,7 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path'
 import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import { BUILT_IN_LESSONS } from './course.ts'
+import { builtInFolder, type Course } from './course.ts'
 import { isFile } from './lesson-folders.ts'
 import { readFront } from './frontmatter.ts'
 import type { EarlierMilestone } from './inherit-files.ts'
@@ -16,6 +16,7 @@ const HELP = 'Name the previous milestone by its folder under lessons/, such as 
 export async function earlierMilestones(
   folder: string,
   files: Files,
+  course: Course,
   read: (folder: string) => Promise<Files>,
   problems: SourceProblem[],
 ): Promise<EarlierMilestone[]> {
@@ -27,7 +28,7 @@ export async function earlierMilestones(
   const earlier: EarlierMilestone[] = []
   const seen = [idOf(folder)]
   for (let [from, id] = [folder, own.data?.continues]; id !== undefined;) {
-    const found = folderOf(id, from)
+    const found = folderOf(id, from, course)
     if (found === undefined) return refuse(`there is no lesson ${id}`)
     if (seen.includes(id)) return refuse(`the milestones form a circle: ${[...seen, id].join(' continues ')}`)
     const theirs = await read(found)
@@ -46,5 +47,8 @@ const frontOf = (files: Files) => readFront(textOf(files, 'lesson.md') ?? '', 'l
 
 const idOf = (folder: string): string => `${basename(dirname(resolve(folder)))}/${basename(resolve(folder))}`
 
-const folderOf = (id: string, from: string): string | undefined =>
-  [join(from, '..', '..', id), join(BUILT_IN_LESSONS, id)].find((folder) => isFile(join(folder, 'lesson.md')))
+function folderOf(id: string, from: string, course: Course): string | undefined {
+  const beside = join(from, '..', '..', id)
+  if (isFile(join(beside, 'lesson.md'))) return beside
+  return course.available.lessons.builtIn.includes(id) ? builtInFolder(course, id) : undefined
+}

@@ -301,6 +301,8 @@ const partEntrySchema = z.strictObject({
 })
 export type PartEntry = z.output<typeof partEntrySchema>
 
+const editionNumber = z.int().min(1, 'editions are numbered from 1')
+
 export const courseSchema = z.strictObject({
   title: text.optional().describe('The course\'s name, such as "Distributed systems, autumn term"'),
   summary: text.optional().describe('What the course is about, in one or two sentences for its first page'),
@@ -353,6 +355,15 @@ export const courseSchema = z.strictObject({
       'The parts of the course, in order: a list of names, or of {part, title, lessons, without}. ' +
         'By default, the folders of lessons/',
     ),
+  edition: editionNumber
+    .optional()
+    .describe(
+      'The edition of the built-in lessons that the course keeps, 1 by default. `faultline editions` changes it',
+    ),
+  editions: z
+    .record(z.string(), editionNumber)
+    .optional()
+    .describe('Another edition for single built-in lessons, such as {faultline/postgresql: 2}'),
   further: z
     .array(text)
     .optional()

@@ -2,7 +2,7 @@ import path from 'node:path'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
-import { BUILT_IN_LESSONS, readCourse, type Course } from '../../course/lesson/course.ts'
+import { BUILT_IN_LESSONS, readCourse, builtInFolder, type Course } from '../../course/lesson/course.ts'
 import { isSitting, type SittingLesson } from '../../course/sitting/plan.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
@@ -25,7 +25,10 @@ export async function editionsOf(lesson: SittingLesson, courseDir: string): Prom
 const isBuiltIn = ({ lessons }: Course, id: string): boolean => lessons.some((one) => one.id === id && one.isBuiltIn)
 
 const editionIn = (course: Course, lesson: SittingLesson): Promise<Edition> =>
-  currentEdition(lesson, path.join(isBuiltIn(course, lesson.id) ? BUILT_IN_LESSONS : course.folder, lesson.id))
+  currentEdition(
+    lesson,
+    isBuiltIn(course, lesson.id) ? builtInFolder(course, lesson.id) : path.join(course.folder, lesson.id),
+  )
 
 /** [D10] A built-in lesson brings its archive along. The course's own holds only the editions that this one lacks. */
 const archivedIn = (course: Course, id: string): Archived[] =>

@@ -85,7 +85,14 @@ async function surroundings(
   const part = path.posix.dirname(lesson.id)
   // A part's opening is left out, because it may link to lessons that are not copied.
   const files: Files = { [`lessons/${part}/module.yaml`]: stringify({ title: lesson.part.title }) }
-  const { drafts: _drafts, further, guards = chosenBy !== undefined, ...kept } = settings
+  const {
+    drafts: _drafts,
+    edition: _edition,
+    editions: _editions,
+    further,
+    guards = chosenBy !== undefined,
+    ...kept
+  } = settings
   const parts = [{ part, lessons: [{ lesson: lesson.id, title: lesson.title }] }]
   const course = path.join(lessons, 'course.yaml')
   if (isListed) files['lessons/course.yaml'] = stringify({ ...kept, guards, parts })

@@ -1,0 +1,81 @@
+import { createTwoFilesPatch } from 'diff'
+import { isSame, textOf } from '../../contract/files.ts'
+import { UsageError } from '../../contract/usage-error.ts'
+import type { Course } from '../../course/lesson/course.ts'
+import { builtInEditions } from '../../course/lesson/edition-folders.ts'
+import { lookUp, PREFIX, shortName, suggestionFor } from '../../course/lesson/lesson-names.ts'
+import { plural } from '../../lib/plural.ts'
+import { OK } from '../../node/errors.ts'
+import { courseAt } from '../../node/find-lessons.ts'
+import { editCourseFile } from '../new/course-list.ts'
+import { dim, say, strong } from '../output/print.ts'
+
+export interface EditionsCommand {
+  course: string
+  diff?: boolean
+  adopt?: boolean
+}
+
+/** [D20] `faultline editions [LESSON...]`: shows what newer editions of a course's built-in lessons change. */
+export function editionsCommand(names: string[], { course: dir, diff, adopt }: EditionsCommand): number {
+  const course = courseAt(dir)
+  const chosen = course.lessons.filter(({ isBuiltIn }) => isBuiltIn).map(({ id }) => id)
+  if (chosen.length === 0)
+    throw new UsageError(`${dir} is not a course with built-in lessons. Name the course's folder with --course.`)
+  const archive = builtInEditions()
+  const asked = names.length > 0 ? names.map((name) => idOf(name, chosen)) : chosen
+  const changed = [...new Set(asked)].filter((id) => archive.hasChanged(course.editionOf(id), id))
+  for (const id of changed) sayChanges(id, course.editionOf(id), diff === true)
+  if (changed.length === 0) say(`No newer edition changes ${names.length > 0 ? 'these' : "the course's"} lessons.`)
+  if (adopt && (changed.length > 0 || names.length === 0)) adoptLatest(course, names.length > 0 ? changed : null)
+  else if (changed.length > 0)
+    say(
+      `The course keeps ${changed.length === 1 ? 'this lesson as it is' : 'these lessons as they are'}. ` +
+        `Add ${diff ? '' : '--diff to see every line, or '}--adopt to take the changes.`,
+    )
+  return OK
+}
+
+function idOf(name: string, builtIn: string[]): string {
+  const [found, other] = lookUp(name, { own: [], builtIn })
+  if (found && !other) return found.id
+  const near = suggestionFor(name, { own: [], builtIn })
+  throw new UsageError(`${name} is not one of the course's built-in lessons.${near ? ` Did you mean ${near}?` : ''}`)
+}
+
+function sayChanges(id: string, edition: number, withDiff: boolean): void {
+  const archive = builtInEditions()
+  const [before, after] = [edition, archive.latest].map((one) => archive.filesIn(one, archive.foldersOf(one, id)))
+  const paths = Object.keys({ ...before, ...after })
+    .filter((path) => !isSame(before![path], after![path]))
+    .sort()
+  say(`${strong(PREFIX + shortName(id))}  edition ${edition} to ${archive.latest}`)
+  for (const change of archive.changesSince(edition, id)) say(`  ${change}`)
+  for (const path of paths) {
+    const [old, now] = [textOf(before!, path) ?? '', textOf(after!, path) ?? '']
+    if (withDiff && old !== now)
+      say(createTwoFilesPatch(path, path, old, now, '', '', { context: 2 }).replace(/^(Index.*\n)?=+\n/, ''))
+    else say(dim(`    ${path.replace(`lessons/${id}/`, '')}`))
+  }
+  say('')
+}
+
+/** `ids`: null for the whole course. */
+function adoptLatest(course: Course, ids: string[] | null): void {
+  const { latest } = builtInEditions()
+  const library = { own: [], builtIn: ids ?? [] }
+  const replaced = Object.keys(course.settings.editions ?? {}).filter((name) => lookUp(name, library).length > 0)
+  editCourseFile(course, (document) => {
+    if (ids === null) {
+      document.delete('editions')
+      document.set('edition', latest)
+    }
+    for (const name of replaced) document.deleteIn(['editions', name])
+    for (const id of ids ?? []) document.setIn(['editions', PREFIX + id], latest)
+    return true
+  })
+  say(
+    `course.yaml now has edition ${latest} for ${ids === null ? 'all built-in lessons' : plural(ids.length, 'lesson')}.`,
+  )
+  say('Next, build the site again, or restart the school. From then on, work is graded with the new checks.')
+}

@@ -1,0 +1,87 @@
+import { createHash } from 'node:crypto'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { bytesOf, type Files } from '../../contract/files.ts'
+import { BUILT_IN } from './built-in.ts'
+import { EditionArchive } from './edition-archive.ts'
+import { isFile, isFolder } from './lesson-folders.ts'
+import { userCache } from './user-cache.ts'
+import { EARLIER_EDITIONS } from '../../contract/earlier-editions.ts'
+
+let archive: EditionArchive | undefined
+export const builtInEditions = (): EditionArchive => (archive ??= new EditionArchive(BUILT_IN))
+
+const folders = new Map<string, string>()
+
+/**
+ * [D20] The folder of a built-in lesson in an edition. One that has changed since is written into the cache, with the
+ * milestones and the template that it needs, so that it can be read like any other.
+ */
+export function folderInEdition(edition: number, id: string): string {
+  const key = `${edition} ${id}`
+  if (!folders.has(key)) {
+    const editions = builtInEditions()
+    const root = editions.hasChanged(edition, id)
+      ? unpacked({ ...editions.filesIn(edition, editions.foldersOf(edition, id)), ...archiveForPage(id) })
+      : BUILT_IN
+    folders.set(key, path.join(root, 'lessons', id))
+  }
+  return folders.get(key)!
+}
+
+/** Whether a path lies in one of the folders that `folderInEdition` makes. */
+export const isUnpackedEdition = (place: string): boolean =>
+  [cacheOfEditions(), ...(temporary ? [temporary] : [])].some((root) => path.resolve(place).startsWith(root + path.sep))
+
+const cacheOfEditions = (): string => path.join(userCache(), 'editions')
+
+function archiveForPage(id: string): Files {
+  const name = `lessons/${id}/${EARLIER_EDITIONS}`
+  return isFile(path.join(BUILT_IN, name)) ? { [name]: fs.readFileSync(path.join(BUILT_IN, name), 'utf8') } : {}
+}
+
+export const digestOfFiles = (files: Files): string =>
+  createHash('sha256')
+    .update(JSON.stringify(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1))))
+    .digest('hex')
+
+/** Returns a folder with these files. If the cache cannot be written, that is one which lasts as long as this process. */
+function unpacked(files: Files): string {
+  const target = path.join(cacheOfEditions(), digestOfFiles(files).slice(0, 16))
+  if (isFolder(target)) return target
+  try {
+    fs.mkdirSync(path.dirname(target), { recursive: true })
+    moveIntoPlace(written(fs.mkdtempSync(`${target}.`), files), target)
+    return target
+  } catch {
+    return written(fs.mkdtempSync(path.join(temporaryFolder(), 'edition-')), files)
+  }
+}
+
+/** Another process may have been faster. */
+function moveIntoPlace(folder: string, target: string): void {
+  try {
+    fs.renameSync(folder, target)
+  } catch (error) {
+    fs.rmSync(folder, { recursive: true, force: true })
+    if (!isFolder(target)) throw error
+  }
+}
+
+function written(folder: string, files: Files): string {
+  for (const [name, content] of Object.entries(files)) {
+    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
+    fs.writeFileSync(path.join(folder, name), bytesOf(content))
+  }
+  return folder
+}
+
+let temporary: string | undefined
+function temporaryFolder(): string {
+  if (temporary === undefined) {
+    const folder = (temporary = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-')))
+    process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }))
+  }
+  return temporary
+}
