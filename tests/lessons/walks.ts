@@ -156,6 +156,8 @@ export const WALKS: Record<string, Walk> = {
       'send place-twenty-orders',
       'inject slow-database',
       'send list-the-orders',
+      'clear slow-database',
+      'send a-hundred-look-at-the-stock',
     ],
     predictions: [[2, 0]],
   },

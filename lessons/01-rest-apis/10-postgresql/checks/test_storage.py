@@ -19,6 +19,10 @@ LOCK = (
     "you read it, with `with_for_update=True`."
 )
 PAGE = "Sort by ID, descending. Keep the IDs below `before`, and pass `limit + 1` orders to `page_of`."
+TURNS = (
+    "Every thread was waiting for a connection, and every request with a connection was waiting for a thread. Let "
+    "`get_session` depend on an `async` dependency that admits no more requests than the pool has connections."
+)
 DEADLOCK = (
     "Two transactions each held a lock that the other needed. Sort the lines by item before you lock anything, and "
     "lock an item before you add a line that refers to it."
@@ -154,7 +158,7 @@ def test_all_or_nothing(lab):
     expect_stock(lab, left_after([first, second, *later]), f"{when}, {len(later) + 2} orders were stored")
 
 
-@pytest.mark.points(4)
+@pytest.mark.points(3)
 @pytest.mark.hint(LOCK)
 def test_rush(lab):
     """Five customers at once buy exactly the three kettles that there are"""
@@ -201,7 +205,7 @@ def test_no_deadlock(lab):
     expect_stock(lab, left_after([first] * 3), f"after a first such order, {when}")
 
 
-@pytest.mark.points(4)
+@pytest.mark.points(3)
 @pytest.mark.hint(PAGE)
 def test_list(lab):
     """Orders are listed page by page, and a long page takes no longer than a short one"""
@@ -228,6 +232,22 @@ def test_list(lab):
     assert rows < 12, f"GET /orders?limit=1 read {rows} rows, expected only the rows of that order and of the next"
     expect_no_blocking(lab, "GET", "/orders")
     expect_honest_outage(lab, "GET", "/orders")
+
+
+@pytest.mark.points(2)
+@pytest.mark.hint(TURNS)
+def test_crowd(lab):
+    """A hundred customers at once are all served"""
+    first = place(lab, [("cup", 1)])
+    look, order = ("GET", f"{SHOP}/stock"), ("POST", ORDERS, body_of([("cup", 1)]))
+    responses = lab.at_once(*[look, look, look, order] * 25, timeout=20)
+    failed = [response for response in responses if not response.ok]
+    assert not failed, (
+        f"100 customers arrived at once, and {len(failed)} of them were not served. "
+        f"{failed[0].method} {failed[0].url.removeprefix(SHOP)} got {failed[0].summary}, expected a 2xx"
+    )
+    lab.hint(LOCK)
+    expect_stock(lab, left_after([first] * 26), "26 customers had each bought a cup, 25 of them at once")
 
 
 def slow_database(lab):

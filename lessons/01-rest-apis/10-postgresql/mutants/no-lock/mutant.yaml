@@ -1,3 +1,3 @@
 # Reads, subtracts and writes without a lock.
-fails: [test_rush, test_no_deadlock]
+fails: [test_rush, test_no_deadlock, test_crowd]
 hint: "overwrote each other's changes"

@@ -1,0 +1,2 @@
+fails: [test_crowd]
+hint: Every thread was waiting for a connection
