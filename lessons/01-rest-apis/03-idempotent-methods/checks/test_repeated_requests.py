@@ -11,6 +11,10 @@ STOCK = {"teapot": 5, "cup": 40, "kettle": 10}
 GONE = (404, 410)
 UUID = "1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4be"  # without its last digit
 
+AT_ONCE = (
+    "Look up the order, update the stock and save in one go: in an `async def`, without an `await` in between. "
+    "A plain `def` runs in a thread, and other requests can interrupt it."
+)
 CHANGES = (
     "Take only the difference out of stock: the new quantity minus the one that this order had before. "
     "`take` also accepts a negative quantity."
@@ -62,6 +66,7 @@ def test_put_creates_an_order(lab):
 
 @pytest.mark.points(4)
 @pytest.mark.hint(f"If the order already exists, its kettles are already out of stock. {CHANGES}")
+@pytest.mark.races(schedules=2)
 def test_the_same_order_twice(lab):
     """Retrying a PUT succeeds and changes nothing"""
     put(lab, "b-1", 10)
@@ -79,12 +84,12 @@ def test_the_same_order_twice(lab):
     expect_orders(lab, 3, when)
     lab.hint(f"The app never saw the first response, so it needs the order now. {RETURN}")
     expect_body(again, "b-1", 10, f"{when}, and the last response")
-    lab.hint(f"Look up the order, update the stock and save in one go, without an `await` in between. {CHANGES}")
+    lab.hint(f"{AT_ONCE} {CHANGES}")
     when = "five copies of an order for 7 cups had arrived at once"
     copies = lab.burst(f"{ORDERS}/b-2", times=5, method="PUT", json={"item": "cup", "quantity": 7})
     statuses = sorted(copy.status for copy in copies)
     if statuses.count(201) > 1:
-        lab.hint(CREATED)
+        lab.hint(f"{CREATED} {AT_ONCE}")
     # A missing 201 is reported by test_put_creates_an_order.
     good = statuses in ([200] * 4 + [201], [200] * 5)
     assert good, f"{when}, and they got {statuses}, expected one 201 and four 200s"

@@ -127,6 +127,7 @@ def test_access(lab):
 
 
 @pytest.mark.points(2)
+@pytest.mark.races(schedules=2)
 def test_never_oversold(lab):
     """In a rush, every seat is sold, and none twice"""
     add_concert(lab, seats=9)

@@ -267,6 +267,7 @@ def test_replays(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Keep every `webhook-id` that you have handled. If it comes again, change nothing and return 204.")
+@pytest.mark.races(schedules=2)
 def test_repeats(lab):
     """Each event takes effect once, however often it is sent"""
     events = [event("PICKED_UP", 10), event("HUB_SCAN", 11)]

@@ -85,6 +85,7 @@ def test_ships_each_order(lab):
 
 @pytest.mark.points(1)
 @pytest.mark.hint(INVENTED)
+@pytest.mark.races(schedules=2)
 def test_refuses(lab):
     """A rejected order leaves no event behind"""
     expect_placed(place(lab, "o-1", "teapot"))
