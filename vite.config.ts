@@ -34,10 +34,13 @@ const groups = (
     ['lesson', /page[\\/]ui[\\/]pages[\\/]LessonPage\.tsx$/],
     ['monaco', /monaco-editor[\\/]esm[\\/]vs[\\/]editor[\\/]editor\.api\.js$/],
     // The first panels share these with later ones, so each would be a tiny file of its own.
-    ['reducers', /views[\\/]reducers[\\/](describe|exchanges|request-lanes|status|timeline|topology)\.ts$/],
+    [
+      'reducers',
+      /(views[\\/]reducers[\\/](describe|exchanges|request-lanes|status|timeline|topology)\.ts|map[\\/](workload\.ts|ServiceMap\.module\.css))$/,
+    ],
     [
       'panel-parts',
-      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|step-conditions)\.ts)$/,
+      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|step-conditions|stores[\\/]addresses)\.ts)$/,
     ],
     ['icons', /lucide-react.*[\\/](circle-dashed|database|link-2|plus|radio|send|skip-forward|square-function)\.m?js$/],
   ] as const

@@ -1,7 +1,7 @@
 import type { Ns } from '../../lib/time.ts'
 import type { Span, TracesView } from '../reducers/index.ts'
 import { isServiceCall } from './service-calls.ts'
-import { callErrorOf } from '../../contract/call-errors.ts'
+import { callErrorOf } from '../../contract/call-error-kinds.ts'
 
 /** A request that has ended, as the network saw it: plain data for another thread. */
 export interface SeenRequest {

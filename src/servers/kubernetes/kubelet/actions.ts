@@ -1,7 +1,7 @@
 import type { ContainerAction } from '../../../contract/cluster.ts'
 import type { Container, ContainerProbe, LifecycleHandler } from '../../../contract/kubernetes.ts'
 import { containerOf, portOf, type Running } from './worker.ts'
-import { callErrorOf } from '../../../contract/call-errors.ts'
+import { callErrorOf } from '../../../contract/call-error-kinds.ts'
 
 type Handler = Pick<ContainerProbe, 'exec' | 'httpGet' | 'tcpSocket'>
 

@@ -1,7 +1,7 @@
 import type { Ns } from '../../../lib/time.ts'
 import type { Carried, Inbound } from '../parent-request.ts'
 import type { View } from '../reducer.ts'
-import { callErrorOf } from '../../../contract/call-errors.ts'
+import { callErrorOf } from '../../../contract/call-error-kinds.ts'
 
 /** A call over HTTP, or a message over a bus to one of its readers. */
 export interface Span {

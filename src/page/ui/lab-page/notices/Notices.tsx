@@ -1,18 +1,18 @@
 import { lazy, Suspense } from 'react'
 import { editsOf } from '../../../../contract/files.ts'
 import { UPDATED } from '../../../../lib/site-update.ts'
-import { useAppStores, useLessonStores, useRun, useUi, useWorkspace, isLive } from '../../../stores/index.ts'
+import { useLessonStores, useRun, useUi, useWorkspace, isLive } from '../../../stores/index.ts'
 import { useServiceFailures } from '../../editor/use-markers.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Button, InlineCode } from '../../design/index.ts'
 import { LazyPackageNotices } from '../../packages/LazyPackageNotices.tsx'
-import { placeText } from '../../places/use-place.ts'
 import { SelfTestLink } from '../../self-test/SelfTestLink.tsx'
 import { Notice } from '../../workbench/Notice.tsx'
 import styles from '../../workbench/Notices.module.css'
 
 const WentBack = lazy(async () => ({ default: (await import('./WentBack.tsx')).WentBack }))
 const ClusterNotices = lazy(() => import('./ClusterNotices.tsx'))
+const RunsElsewhere = lazy(() => import('./RunsElsewhere.tsx'))
 const WorkspaceNotices = lazy(() => import('./WorkspaceNotices.tsx'))
 
 /** Marks the element that contains the notices. */
@@ -22,6 +22,7 @@ export const NOTICES = 'data-notices'
 export function Notices() {
   const hasWorkspaceNotices = useHasWorkspaceNotices()
   const hasWentBack = useRun(({ left }) => left.length > 0)
+  const runsElsewhere = useRun(({ fallback }) => fallback !== null)
   const { shared, sitting } = useLessonStores()
   const hasCluster = useRun(({ began, status }) => began?.lab.cluster !== undefined && isLive({ status }))
   return (
@@ -41,7 +42,11 @@ export function Notices() {
       )}
       <ServiceFailures />
       <RunFailed />
-      <RunsElsewhere />
+      {runsElsewhere && (
+        <Suspense>
+          <RunsElsewhere />
+        </Suspense>
+      )}
       <RunEnded />
       {hasWentBack && (
         <Suspense>
@@ -117,47 +122,6 @@ function RunFailed() {
         <InlineCode text={failure.help} />
       </span>{' '}
       {failure.isBrowser === true && <SelfTestLink />}
-    </Notice>
-  )
-}
-
-/** The chosen runtime is unavailable, so the lab runs in the page. The learner may keep it that way. */
-function RunsElsewhere() {
-  const fallback = useRun((run) => run.fallback)
-  const { settings } = useAppStores()
-  const { run } = useLessonStores()
-  if (fallback === null) return null
-  const stayHere = () => settings.getState().setRuntime('local')
-  const tryAgain = () => {
-    run.setState({ fallback: null })
-    void run.getState().warm()
-  }
-  return (
-    <Notice
-      meaning="degraded"
-      title={`This lab runs in the page, not ${placeText(fallback.place)}.`}
-      actions={
-        <>
-          {fallback.address !== '' ? (
-            <Button size="sm" onPress={() => location.assign(fallback.address)}>
-              Open the isolated page
-            </Button>
-          ) : (
-            <Button size="sm" onPress={tryAgain}>
-              Try again
-            </Button>
-          )}
-          <Button size="sm" onPress={stayHere}>
-            Always in the page
-          </Button>
-        </>
-      }
-    >
-      <InlineCode text={fallback.detail} />{' '}
-      <span className={styles.help}>
-        <InlineCode text={fallback.help} />
-      </span>{' '}
-      {fallback.place === 'webcontainer' && <SelfTestLink />}
     </Notice>
   )
 }

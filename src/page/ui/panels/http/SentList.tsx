@@ -1,6 +1,7 @@
 import { clockText, durationText, numberText, type ExchangeLookup } from '../../../../views/reducers/index.ts'
 import { classes, Mark } from '../../design/index.ts'
-import { meaningOf, outcomeOf, outcomeText, outcomeWord, type SentRequest } from './history.ts'
+import { meaningOf, outcomeOf, outcomeText, type SentRequest } from './history.ts'
+import { outcomeWord } from './outcome-word.ts'
 import { targetOf } from './shown-request.ts'
 import styles from './Responses.module.css'
 

@@ -1,7 +1,8 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { statusText, type ExchangeLookup } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
-import { meaningOf, outcomeOf, outcomeWord, type SentRequest } from './history.ts'
+import { meaningOf, outcomeOf, type SentRequest } from './history.ts'
+import { outcomeWord } from './outcome-word.ts'
 
 /** The requests of a burst that ended in the same way. */
 interface Tally {

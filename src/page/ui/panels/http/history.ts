@@ -10,7 +10,6 @@ import {
   type View,
 } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
-import { callErrorOf } from '../../../../contract/call-errors.ts'
 
 /** A request that the learner sent, as it appears in the log. */
 export interface SentRequest {
@@ -68,11 +67,3 @@ export function meaningOf(outcome: Outcome): Meaning | null {
 
 export const outcomeText = (outcome: Outcome): string =>
   outcome.kind === 'waiting' ? 'waiting' : outcome.kind === 'failed' ? outcome.error : statusText(outcome.status)
-
-/**
- * Returns the outcome in a word or two, for a list: "refused" for "connection refused: no service publishes port 80".
- */
-export function outcomeWord(outcome: Outcome): string {
-  if (outcome.kind === 'answered') return String(outcome.status)
-  return outcome.kind === 'waiting' ? 'waiting' : (callErrorOf(outcome.error)?.cause ?? outcome.error)
-}

@@ -1,7 +1,7 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { durationText, isOver, outcomeAt, statusText, type Span } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
-import { callErrorOf } from '../../../../contract/call-errors.ts'
+import { callErrorOf } from '../../../../contract/call-error-kinds.ts'
 
 /** Returns the meaning of a span's result, which is shown as a shape and a colour beside the word. */
 export function meaningAt(span: Span, now: Ns): Meaning | null {
