@@ -9,7 +9,6 @@ import { exec } from '../process/sandbox.ts'
 const HARMLESS: Record<string, string[]> = {
   'the signature is that of an internal interface, which other implementations need': [
     'eventloop/loop.py _timer_handle_cancelled(handle)',
-    'lab/plugin.py lab(request)',
     'net/descriptors.py close(at_once)',
     'net/sockets.py local(value)',
     'packages/grpc_core/blocking.py _call(*)',

@@ -96,7 +96,7 @@ def lab(request, lab_seed):
     if answer['problem']:
         raise LabDidNotStart('\n'.join([answer['problem'], *answer['log']]), pytrace=False)
     world = Lab(lab_seed, answer['now'])
-    racing_checks.prepare(request.node, world, answer['steered'])
+    racing_checks.prepare(request.node, world, answer.get('steered', False))
     return world
 
 

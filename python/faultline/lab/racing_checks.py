@@ -12,7 +12,7 @@ from .lab import Lab
 from .races import Fault, Run, Switch, find_race
 from .wire import LabEnded, ask
 
-JITTER_MS = 0.25
+JITTER = {"type": "latency", "latency": 0.25, "jitter": 0.25, "direction": "upstream"}
 NO_BISECTION = "this check fails only when threads switch, and its message already names the lines at which they must"
 
 
@@ -36,8 +36,8 @@ def prepare(item: pytest.Item, lab: Lab, is_steered: bool) -> None:
     if search.fault is not None:
         lab.arm("thread_switches", **search.fault)
         # Requests that are sent together would always arrive in the same order, and in one turn of the event loop.
-        if search.fault["schedule"] % 2 == 1:
-            lab.arm("latency", latency=JITTER_MS, jitter=JITTER_MS, direction="upstream", from_="client")
+        if (schedule := search.fault["schedule"]) % 2 == 1:
+            ask("arm", id=f"arrivals-{schedule}", spec=JITTER, scope={"from": "client"})
 
 
 def run(

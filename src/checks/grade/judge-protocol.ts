@@ -114,7 +114,13 @@ const judgeRequestSchema = z.discriminatedUnion('op', [
     seconds,
   }),
   z.object({ op: z.literal('at_once'), requests: z.array(z.object(httpShape)) }),
-  z.object({ op: z.literal('arm'), spec: z.looseObject({ type: z.string() }), scope: z.looseObject({}) }),
+  /** A fault draws its random numbers by its `id`, which is otherwise made up. */
+  z.object({
+    op: z.literal('arm'),
+    id: z.optional(z.string()),
+    spec: z.looseObject({ type: z.string() }),
+    scope: z.looseObject({}),
+  }),
   z.object({ op: z.literal('clear'), id: z.string() }),
   z.object({
     op: z.literal('publish'),

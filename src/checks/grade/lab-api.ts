@@ -6,7 +6,7 @@ import { billSince } from './bill.ts'
 import { ClusterControl } from './cluster.ts'
 import { eventsOf } from './event-query.ts'
 import { readFault } from './read-fault.ts'
-import { CheckMistake, WorldEnded, type JudgeRequest } from './judge-protocol.ts'
+import { CheckMistake, WorldEnded, type JudgeRequest, type RequestOf } from './judge-protocol.ts'
 import { logOf } from './wait-until-ready.ts'
 import { brokerNamed, lagOf, publish } from './brokers.ts'
 import { isRunning, loggedBy, named, stopService, waitReady } from './service-control.ts'
@@ -84,7 +84,7 @@ export class LabApi {
       case 'deploy':
         return this.#cluster.deploy(request, this.#requests)
       case 'arm':
-        return { id: await this.#arm(request.spec, request.scope) }
+        return { id: await this.#arm(request) }
       case 'clear':
         await this.#clear(request.id)
         return {}
@@ -131,9 +131,9 @@ export class LabApi {
     await this.world.applied?.()
   }
 
-  async #arm(spec: { type: string }, scope: object): Promise<string> {
+  async #arm({ spec, scope, id: given }: RequestOf<'arm'>): Promise<string> {
     const fault = readFault(spec, scope)
-    const id = `${this.#prefix}${fault.spec.type}-${++this.#faults}`
+    const id = given ?? `${this.#prefix}${fault.spec.type}-${++this.#faults}`
     const before = this.world.log.events.length
     await this.#apply({ type: 'arm', id, ...fault })
     // With a misspelt service, a fault would have no effect.

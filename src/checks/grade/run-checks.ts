@@ -217,7 +217,7 @@ class Session {
       now: world.now,
       problem: notStarted?.problem ?? '',
       log: notStarted?.log ?? [],
-      steered: this.#deps.isSteered === true,
+      steered: this.#deps.isSteered,
     }
   }
 

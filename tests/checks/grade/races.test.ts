@@ -126,7 +126,7 @@ def test_unmarked(lab):
 
   it('[F35] finds races between different requests: on the event loop, and within a library that writes a file', async () => {
     const graded = await check(`
-@pytest.mark.races(schedules=60)
+@pytest.mark.races
 def test_transfer(lab):
     totals = lab.at_once(*[("GET", URL + "/total"), ("POST", URL + "/move")] * 4)[::2]
     assert [total.json() for total in totals] == [10] * 4, "money vanished"

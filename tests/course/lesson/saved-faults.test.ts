@@ -29,6 +29,7 @@ const EACH = [
   'type: memory_limit, limit: 64',
   'type: disk_full',
   'type: cold_start, startupDelay: 100',
+  'type: thread_switches, at: ["main.py:12"]',
   'type: leader_election, channel: orders, downtime: 100',
   'type: slow_broker, delay: 10',
   'type: rebalance, every: 1000',
