@@ -27,7 +27,8 @@ export function editionsCommand(names: string[], { course: dir, diff, adopt }: E
   const changed = [...new Set(asked)].filter((id) => archive.hasChanged(course.editionOf(id), id))
   for (const id of changed) sayChanges(id, course.editionOf(id), diff === true)
   if (changed.length === 0) say(`No newer edition changes ${names.length > 0 ? 'these' : "the course's"} lessons.`)
-  if (adopt && (changed.length > 0 || names.length === 0)) adoptLatest(course, names.length > 0 ? changed : null)
+  const isBehind = names.length === 0 && (course.settings.edition ?? 1) < archive.latest
+  if (adopt && (changed.length > 0 || isBehind)) adoptLatest(course, names.length > 0 ? changed : null)
   else if (changed.length > 0)
     say(
       `The course keeps ${changed.length === 1 ? 'this lesson as it is' : 'these lessons as they are'}. ` +
@@ -70,6 +71,7 @@ function adoptLatest(course: Course, ids: string[] | null): void {
       document.delete('editions')
       document.set('edition', latest)
     }
+    if (course.settings.editions === null) document.delete('editions')
     for (const name of replaced) document.deleteIn(['editions', name])
     for (const id of ids ?? []) document.setIn(['editions', PREFIX + id], latest)
     return true
@@ -77,5 +79,7 @@ function adoptLatest(course: Course, ids: string[] | null): void {
   say(
     `course.yaml now has edition ${latest} for ${ids === null ? 'all built-in lessons' : plural(ids.length, 'lesson')}.`,
   )
+  if (ids === null && course.settings.editions) say('That replaces its list of `editions` for single lessons.')
+  say('To go back, write the earlier number there again.')
   say('Next, build the site again, or restart the school. From then on, work is graded with the new checks.')
 }

@@ -8,7 +8,7 @@ export type EditionOf = (id: string) => number
 
 /** [D20] Reads `edition` and `editions`. A course without them is from before there was a second edition. */
 export function recordedEditions(
-  { edition = 1, editions = {} }: CourseSettings,
+  { edition = 1, editions }: CourseSettings,
   builtIn: readonly string[],
   lineOf: (...path: string[]) => number,
   problems: SourceProblem[],
@@ -26,7 +26,7 @@ export function recordedEditions(
   if (builtIn.length === 0) return () => latest
   const library = { own: [], builtIn }
   const ofLessons = new Map<string, number>()
-  for (const [name, number] of Object.entries(editions)) {
+  for (const [name, number] of Object.entries(editions ?? {})) {
     const [found, other] = lookUp(name, library)
     if (found && !other) ofLessons.set(found.id, known(number, ['editions', name]))
     else {

@@ -362,7 +362,7 @@ export const courseSchema = z.strictObject({
     ),
   editions: z
     .record(z.string(), editionNumber)
-    .optional()
+    .nullish()
     .describe('Another edition for single built-in lessons, such as {faultline/postgresql: 2}'),
   further: z
     .array(text)
