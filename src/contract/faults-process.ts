@@ -41,7 +41,7 @@ const saysWhich = z.refine<{ at?: unknown; nth?: unknown; side?: unknown }>(
 )
 
 const scheduleRule = 'must be 0 for a switch at every point, or the number of a random schedule'
-const placeRule = 'must be a list of lines, such as ["main.py:12"]'
+const placeRule = 'must be a list of lines, such as main.py:12'
 const offset = between(-3.2e11, 3.2e11, 'a number of milliseconds')
 
 /** Faults of a process itself, which the scope's `to` names (SPEC F17 to F25, F35). */

@@ -21,6 +21,7 @@ import { onFile } from './volumes.ts'
 import type { ProcessState } from './state.ts'
 import { warnLoopbackOnly } from './loopback-only.ts'
 import { write } from './output-rate-limit.ts'
+import { onSwitched } from './faults/thread-switches.ts'
 
 /** Runs a process: passes all inputs of this instant in one call, then applies its outputs in order (SPEC T1). */
 export function stepProcess(k: Kernel, p: number): void | Promise<void> {
@@ -186,11 +187,9 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       emit(k, 'process.blocked', process.name, { since, what, file, line })
       return
     }
-    case 'switched': {
-      const { file, line, visit, other } = output
-      emit(k, 'thread.switch', process.name, { file, line, visit, other })
+    case 'switched':
+      onSwitched(k, process, output)
       return
-    }
     case 'eval': {
       const { id, outcome, text } = output
       emit(k, 'eval', process.name, { id, outcome, text })

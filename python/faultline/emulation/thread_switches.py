@@ -77,7 +77,11 @@ class Schedule:
 
 
 def is_at(place: dict[str, Any], line: Line) -> bool:
-    return place["line"] == line[1] and f"/{line[0]}".endswith(f"/{place['file']}")
+    """A place names its file by the end of its path in the container, or by its path in the project."""
+    if place["line"] != line[1]:
+        return False
+    written = f"/{place['file']}"
+    return line[0].endswith(written) or written.endswith(f"/{os.path.relpath(line[0])}")
 
 
 class Switcher:
@@ -92,14 +96,14 @@ class Switcher:
         # For each paused thread: its own line, and a line that another thread has reached since.
         self._paused: dict[Strand, tuple[Line, Line | None]] = {}
 
-    def reach(self, frame: FrameType, offset: int) -> object:
+    def reach(self, frame: FrameType, offset: int, is_start: bool = False) -> object:
         """Handles a switch point. Returns what sys.monitoring expects of a callback."""
         if not scheduler.running or (own := user_frame(frame)) is None:
             return None
-        strand, line = scheduler.current, (own.f_code.co_filename, own.f_lineno)
-        for other, (its_line, seen) in self._paused.items():
-            if seen is None or line == its_line:
-                self._paused[other] = its_line, line
+        # The line that calls a function says more about a race than the function's `def`.
+        shown = (is_start and frame is own and user_frame(own.f_back)) or own
+        strand, line = scheduler.current, (shown.f_code.co_filename, shown.f_lineno)
+        self._note_running(line)
         point = self._point(frame, own, offset)
         passes = self._passes[point] = self._passes[point] + 1
         if frame is own and passes > HOT:
@@ -111,6 +115,11 @@ class Switcher:
             if (pause := self.schedule.pause_at(line, visit, self._delays[strand])) and can_switch(frame):
                 self._switch(strand, line, visit, pause)
         return None
+
+    def _note_running(self, line: Line) -> None:
+        for other, (its_line, seen) in self._paused.items():
+            if seen is None or line == its_line:
+                self._paused[other] = its_line, line
 
     def is_hot(self, frame: FrameType, offset: int) -> bool:
         return self._passes[self._point(frame, frame, offset)] > HOT
@@ -130,6 +139,7 @@ class Switcher:
             park(machine.now + pause, "a thread switch", tells=False)
         finally:
             _, other = self._paused.pop(strand)
+        self._note_running(line)
         # A drawn pause is reported even if nothing ran, because shrinking needs every switch that shifts a thread.
         if other is not None or self.schedule.is_drawn:
             meanwhile = "" if other is None else f"{os.path.relpath(other[0])}:{other[1]}"
@@ -176,8 +186,8 @@ def configure(plan: dict[str, Any] | None) -> None:
 
 def _install() -> None:
     sys.monitoring.use_tool_id(TOOL, "faultline")
-    for event in (EVENTS.PY_START, EVENTS.PY_RETURN):
-        sys.monitoring.register_callback(TOOL, event, _on_start_or_return)
+    sys.monitoring.register_callback(TOOL, EVENTS.PY_START, _on_start)
+    sys.monitoring.register_callback(TOOL, EVENTS.PY_RETURN, _on_return)
     sys.monitoring.register_callback(TOOL, EVENTS.C_RETURN, _on_c_return)
     sys.monitoring.register_callback(TOOL, EVENTS.CALL, _on_call)
     sys.monitoring.register_callback(TOOL, EVENTS.JUMP, _on_jump)
@@ -203,12 +213,21 @@ def _nested(code: CodeType) -> Iterator[CodeType]:
 
 
 def _report_unknown(places: list[dict[str, Any]]) -> None:
-    lines = {(code.co_filename, line) for code in _watched.values() for *_, line in code.co_lines() if line}
+    if not places:
+        return
+    import dis
+
+    lines = {
+        (code.co_filename, instruction.line_number or 0)
+        for code in _watched.values()
+        for instruction in dis.get_instructions(code)
+        if instruction.opname.startswith(("CALL", "JUMP_BACKWARD", "RESUME"))
+    }
     for place in places:
         if not any(is_at(place, line) for line in lines):
             files = ", ".join(sorted({os.path.relpath(file) for file, _ in lines}))
             where = f"{place['file']}:{place['line']}"
-            report("switch-place", f"no thread switches at {where}: that is no line of a function in {files}")
+            report("switch-place", f"threads cannot switch at {where}: name a line with a call or a loop, in {files}")
 
 
 def _on_audit(event: str, arguments: tuple[Any, ...]) -> None:
@@ -217,7 +236,11 @@ def _on_audit(event: str, arguments: tuple[Any, ...]) -> None:
         _watch_project(arguments[0])
 
 
-def _on_start_or_return(_code: CodeType, offset: int, _value: object = None) -> object:
+def _on_start(_code: CodeType, offset: int) -> object:
+    return _switcher and _switcher.reach(sys._getframe(1), offset, is_start=True)
+
+
+def _on_return(_code: CodeType, offset: int, _value: object) -> object:
     return _switcher and _switcher.reach(sys._getframe(1), offset)
 
 

@@ -78,6 +78,11 @@ def schedules_of(item: pytest.Item) -> int:
     """Returns the number of thread schedules that a check tries; 0 if it is not marked `races`."""
     marker = item.get_closest_marker('races')
     if marker is None:
+        # pytest ignores an unknown marker, and the check would pass a racy service.
+        for other in item.iter_markers():
+            if other.name.lower() in ('race', 'races', 'racy', 'racing') and not any(
+                    line.startswith(f'{other.name}:') for line in item.config.getini('markers')):
+                _wrong(item, f'{other.name} is not a marker. Did you mean races?')
         return 0
     given = [*marker.args, *marker.kwargs.values()] or [SCHEDULES]
     if len(given) != 1 or set(marker.kwargs) - {'schedules'} or type(given[0]) is not int or not 1 <= given[0] <= 1000:

@@ -60,7 +60,7 @@ def run(
     if race is not None and result["outcome"] == "failed":
         result["message"] = f"{result['message'].rstrip('.')}. Threads: {race.words}"
         if race.fault.get("at") != []:
-            result["explanation"] += f"\n\n{_how_to_provoke(race.fault)}"
+            result["hint"] = f"{result['hint']} {_how_to_provoke(race.fault)}".lstrip()
     if search.is_steered and not search.has_run and result["outcome"] == "passed":
         result.update(outcome="error", message=NO_BISECTION)
     search.has_run = True
@@ -79,8 +79,5 @@ def _switches() -> list[Switch]:
 
 def _how_to_provoke(fault: Fault) -> str:
     lines = ", ".join(dict.fromkeys(place.partition("#")[0] for place in fault.get("at", [])))
-    how = f" only at {lines}, with a pause of 2000 ms" if lines else ""
-    return (
-        "The check passes as long as no thread interrupts another. To provoke the race in your own lab, "
-        f"inject the fault Thread switches{how}, and send the requests together."
-    )
+    where = f" only at `{lines}`" if lines else ""
+    return f"To see the race in your own lab, inject the fault Thread switches{where}, and send such requests at once."

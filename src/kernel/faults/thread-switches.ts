@@ -2,9 +2,10 @@ import { serverOf } from '../../contract/lab.ts'
 import { SWITCH_PLACE, type SwitchPlan } from '../../contract/thread-switches.ts'
 import { msToNs } from '../../lib/time.ts'
 import { give } from '../inbox.ts'
-import { processAt, serviceFor, type Kernel } from '../kernel.ts'
-import type { FaultState } from '../state.ts'
-import { isIn } from './scope.ts'
+import { emit, processAt, serviceFor, type Kernel } from '../kernel.ts'
+import type { FaultState, ProcessState } from '../state.ts'
+import { isIn, tellProcess } from './scope.ts'
+import type { ProcessOutput } from '../../contract/process.ts'
 
 /** In ms. It is short enough for dozens of threads to take turns at a lock within the usual timeouts. */
 const PAUSE = 0.1
@@ -17,9 +18,23 @@ function placeOf(text: string): NonNullable<SwitchPlan['at']>[number] {
 }
 
 /** [F35] If several faults switch a process's threads, the latest one applies. */
+const faultIn = (k: Kernel, process: ProcessState): FaultState | undefined =>
+  k.state.faults.findLast((fault) => fault.spec.type === 'thread_switches' && isIn(fault, process))
+
+/** Logs a switch that a process has made. */
+export function onSwitched(
+  k: Kernel,
+  process: ProcessState,
+  { file, line, visit, other }: Extract<ProcessOutput, { kind: 'switched' }>,
+): void {
+  const fault = faultIn(k, process)
+  if (fault) tellProcess(k, fault, process, 'switched threads')
+  emit(k, 'thread.switch', process.name, { file, line, visit, other })
+}
+
 function planOf(k: Kernel, p: number): SwitchPlan | null {
   const process = processAt(k, p)
-  const spec = k.state.faults.findLast((fault) => fault.spec.type === 'thread_switches' && isIn(fault, process))?.spec
+  const spec = faultIn(k, process)?.spec
   if (spec?.type !== 'thread_switches') return null
   return {
     seed: spec.schedule ? `${k.state.seed} ${spec.schedule} ${process.name}` : null,

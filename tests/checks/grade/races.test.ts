@@ -38,6 +38,15 @@ def add_one():
 def unlocked():
     return add_one()
 
+def store(count):
+    state["count"] = count
+
+@app.post("/helper")
+def with_a_helper():
+    count = state["count"]
+    store(count + 1)
+    return count
+
 @app.post("/locked")
 def locked():
     with lock:
@@ -120,7 +129,7 @@ def test_unmarked(lab):
     const switches = switchesOf(graded, 'test_sqlite')
     expect(switches).toHaveLength(1)
     expect(graded.of('test_sqlite').events).toContain(switches[0]!.seq)
-    expect(graded.of('test_sqlite').explanation).toMatch(/Thread switches only at main\.py:\d+, with a pause/)
+    expect(graded.of('test_sqlite').hint).toMatch(/inject the fault Thread switches only at `main\.py:\d+`/)
     expect((await check(text)).results).toEqual(graded.results)
   })
 
@@ -145,7 +154,7 @@ def test_file(lab):
   it('[F35] never reports an order that CPython cannot produce', async () => {
     const graded = await check(`
 @pytest.mark.races
-@pytest.mark.parametrize("path", ["/unlocked", "/locked", "/async", "/no-call"])
+@pytest.mark.parametrize("path", ["/unlocked", "/helper", "/locked", "/async", "/no-call"])
 def test_count(lab, path):
     assert post(lab, path) == [0, 1, 2], "lost"
 
@@ -159,6 +168,7 @@ def test_hot_loop(lab):
 `)
     expect(outcomes(graded)).toEqual({
       'test_count[/unlocked]': `lost. Threads: in shop, one thread was interrupted at ${lineOf('"counting"')}, while another ran the same line`,
+      'test_count[/helper]': expect.stringContaining(`interrupted at ${lineOf('store(count + 1)')},`),
       'test_count[/locked]': 'passed',
       'test_count[/async]': 'passed',
       'test_count[/no-call]': 'passed',
@@ -186,6 +196,7 @@ def test_wrong(lab):
 
   it.each([
     ['races(runs=3)\ndef test_it(lab)', 'races takes at most a number of schedules'],
+    ['race\ndef test_it(lab)', 'race is not a marker. Did you mean races?'],
     ['races\ndef test_it()', 'races needs a check that uses the `lab` fixture'],
   ])('[G33] refuses %j', async (written, why) => {
     expect((await check(`@pytest.mark.${written}: pass`)).error).toContain(`test_it.py:6: @pytest.mark.${why}`)
@@ -221,9 +232,10 @@ def test_it(lab):
   it('[F35] holds a thread at one line for long enough to send a second request by hand', async () => {
     const graded = await check(`
 def test_it(lab):
-    lab.arm("thread_switches", at=["${lineOf('"counting"')}"], pause=2000)
+    lab.arm("thread_switches", at=["shop/${lineOf('"counting"')}"], pause=2000)
     both = lab.load(URL + "/unlocked", every=1, for_=2, method="POST")
     assert [(one.json(), round(one.elapsed)) for one in both] == [(0, 2), (0, 2)]
+    assert [one.effect for one in lab.events("fault.hit")] == ["switched threads"]
 
 def test_unknown_line(lab):
     lab.arm("thread_switches", at=["mian.py:3"])
@@ -238,8 +250,8 @@ def test_no_request(lab):
 `)
     expect(outcomes(graded)).toEqual({
       test_it: 'passed',
-      test_unknown_line: 'no thread switches at mian.py:3: that is no line of a function in main.py',
-      test_no_line: expect.stringContaining('at.0: must be a list of lines, such as ["main.py:12"]'),
+      test_unknown_line: 'threads cannot switch at mian.py:3: name a line with a call or a loop, in main.py',
+      test_no_line: expect.stringContaining('at.0: must be a list of lines, such as main.py:12'),
       test_no_request: expect.stringContaining("'http://shop:8000' is not a request"),
     })
   })

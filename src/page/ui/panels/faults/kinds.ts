@@ -320,11 +320,8 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'thread_switches',
     title: 'Thread switches',
-    says: 'Its threads interrupt each other, as on a real machine. Send several requests at once.',
-    numbers: [
-      ms('pause', 'Each pause'),
-      { key: 'schedule', label: 'Random schedule', unit: '', initial: '', optional: true },
-    ],
+    says: 'Concurrent requests interrupt each other.',
+    numbers: [ms('pause', 'Each pause', '1')],
     texts: [{ key: 'at', label: 'Only at', placeholder: 'main.py:12', list: true }],
   },
   // in a broker
