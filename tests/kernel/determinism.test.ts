@@ -45,6 +45,7 @@ const wanderer: Script<{ dice: Words; fd: number; next: number; pausing: number;
           } else out({ kind: roll() < 0.9 ? 'close' : 'abort', fd: i.fd })
         }
       }
+      if (i.kind === 'switches' && i.plan) out({ kind: 'switched', file: 'main.py', line: 1, visit: 1, other: '' })
       if (i.kind === 'eof') out({ kind: roll() < 0.8 ? 'close' : 'shutdown', fd: i.fd })
       if (i.kind === 'signal') out({ kind: 'exit', code: 0, cause: 'exit', detail: '' })
       out({ kind: 'stdout', text: `${i.kind} ${roll().toFixed(6)}\n` })

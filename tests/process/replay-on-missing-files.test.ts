@@ -53,9 +53,17 @@ async def version() -> str:
 `,
 }
 
+/** A service that gets the smallest snapshot, which lacks what the patches for Python 3.12 import. */
+const WITH_OLDER = {
+  ...LAB,
+  'compose.yaml': `${LAB['compose.yaml']}  older:\n    build: older\n`,
+  'older/Dockerfile': 'FROM python:3.12-slim\nWORKDIR /app\nCOPY . .\nCMD ["python", "main.py"]\n',
+  'older/main.py': 'print("started")\n',
+}
+
 it.each([
   ['its programs import', LAB],
-  ['an older Python needs', { ...LAB, 'early/Dockerfile': 'FROM python:3.12-slim\nWORKDIR /app\nCOPY . .\n' }],
+  ['an older Python needs', WITH_OLDER],
 ])(
   '[P5] a lab that starts before the files are here that %s is the lab that it is later',
   async (_, files) => {
