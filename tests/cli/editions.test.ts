@@ -96,6 +96,17 @@ it('[D20] does without a cache that cannot be written', async () => {
   })
 })
 
+it('[D20] unpacks an edition again if its files in the cache have been damaged', async () => {
+  vi.stubEnv('XDG_CACHE_HOME', at('cache'))
+  await run('lessons')
+  const [deleted, edited] = fs.globSync(at(`cache/**/${PROJECT}/${CHECKS}`))
+  const checks = fs.readFileSync(deleted!, 'utf8')
+  fs.rmSync(deleted!)
+  fs.writeFileSync(edited!, '')
+  await run('lessons')
+  expect([deleted!, edited!].map((file) => fs.readFileSync(file, 'utf8'))).toEqual([checks, checks])
+})
+
 it.each([
   ['edition: 999', /course\.yaml:5.*only up to edition \d+, not 999.*Install the version/s],
   ['edition: 0', /course\.yaml:5.*numbered from 1/s],

@@ -49,8 +49,10 @@ export const digestOfFiles = (files: Files): string =>
 /** Returns a folder with these files. If the cache cannot be written, that is one which lasts as long as this process. */
 function unpacked(files: Files): string {
   const target = path.join(cacheOfEditions(), digestOfFiles(files).slice(0, 16))
-  if (isFolder(target)) return target
+  const exists = isFolder(target)
+  if (exists && isIntact(target, files)) return target
   try {
+    if (exists) fs.rmSync(target, { recursive: true })
     fs.mkdirSync(path.dirname(target), { recursive: true })
     moveIntoPlace(written(fs.mkdtempSync(`${target}.`), files), target)
     return target
@@ -58,6 +60,13 @@ function unpacked(files: Files): string {
     return written(fs.mkdtempSync(path.join(temporaryFolder(), 'edition-')), files)
   }
 }
+
+/** A file that has been deleted or edited in the cache would change grades without a word. */
+const isIntact = (folder: string, files: Files): boolean =>
+  Object.entries(files).every(([name, content]) => {
+    const file = path.join(folder, name)
+    return isFile(file) && fs.readFileSync(file).equals(bytesOf(content))
+  })
 
 /** Another process may have been faster. */
 function moveIntoPlace(folder: string, target: string): void {
