@@ -7,6 +7,7 @@ import pathlib
 import pytest
 
 from . import checks, wire
+from .draw import Draw
 from .lab import Lab
 from .lab_api import LabApi
 
@@ -37,6 +38,12 @@ def lab(_lab_api):
         raise wire.LabDidNotStart(problem, pytrace=False)
     yield Lab(1, _lab_api.now())
     _lab_api.clear_all()
+
+
+@pytest.fixture
+def draw(request: pytest.FixtureRequest) -> Draw:
+    """Returns the source of a check's data. It draws what the sandbox does on seed 1, or on FAULTLINE_SEED."""
+    return Draw(int(os.environ.get('FAULTLINE_SEED', '1')), checks.name_of(request.node))
 
 
 @pytest.hookimpl(wrapper=True)

@@ -11,6 +11,8 @@ export const checkRequestSchema = z.object({
   checks: filesSchema,
   /** Seeds for checks that name none. */
   seeds: z.array(z.int()),
+  /** [G36] Checks that draw their data run once more, with data from this seed. The result is reported under it. */
+  unseenSeed: z.optional(z.int()),
   /** pytest's -k, to run only some of the checks. */
   only: z.optional(z.string()),
   /** The first check that fails is the last one: for those who ask only whether all pass. */

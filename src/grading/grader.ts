@@ -2,7 +2,7 @@ import { messageOf } from '../lib/error-message.ts'
 import { sha256 } from '../node/system/files.ts'
 import { isSame, type Files } from '../contract/files.ts'
 import { GRADED_RUNS, type CheckRequest, type CheckResult, type StartFailure, type Verdict } from '../contract/grade.ts'
-import { passedOnEverySeed, withGuards } from '../contract/guards.ts'
+import { passedOnEverySeed, shortName, withGuards } from '../contract/guards.ts'
 import { gradedFiles, gradedLab } from '../contract/learner-files.ts'
 import { starterOf } from '../contract/milestones.ts'
 import type { Lab } from '../contract/lab.ts'
@@ -23,6 +23,7 @@ import { runRequest } from '../runtime/run-request.ts'
 import { createProcessRuntime, isOverLimit } from '../node/sandbox/index.ts'
 import { guardsAmong, hasUnlistedGuards, ONLY_WITHHELD } from './guards.ts'
 import { replayOf, type Replayed } from './sitting.ts'
+import { unseenSeedOf, withUnseenFailures } from './unseen-data.ts'
 
 /**
  * The grade of a set of files for a lesson. It depends only on the files, the lesson and the seeds, so it can be
@@ -223,9 +224,18 @@ async function judgeOf(
     const replay = await replayOf(lesson, files, world, graded.editions)
     return async (runtime) => gradeOfSitting(await replay(runtime))
   }
-  const request = { ...(await requestOf(graded, files)), ...options }
+  const unseenSeed = unseenSeedOf(gradedFiles(lesson, files).files)
+  const request = { ...(await requestOf(graded, files)), ...options, unseenSeed }
   return async (runtime) => {
-    const verdict = await runtime.check(request, { result: () => {}, log: () => {} }, world ?? undefined)
+    const check = (one: CheckRequest) => runtime.check(one, { result: () => {}, log: () => {} }, world ?? undefined)
+    const verdict = await withUnseenFailures(await check(request), unseenSeed, async (ids) =>
+      check({
+        ...(await requestOf(graded, overlay(lesson.start, lesson.solution))),
+        ...options,
+        unseenSeed,
+        only: ids.map((id) => shortName(id).replace(/\[.*/, '').split('::').at(-1)).join(' or '),
+      }),
+    )
     return gradeOf(lesson, withGuards(verdict, guardsAmong(verdict.results, lesson, passedByStarter.get(graded) ?? [])))
   }
 }

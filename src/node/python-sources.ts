@@ -18,6 +18,8 @@ const SHARED = [
   'bad_inputs.py',
   'cluster.py',
   'images.py',
+  'draw.py',
+  'model.py',
 ]
 
 /** Reads the list of the sandbox's packages. */

@@ -16,6 +16,10 @@ MARKERS = (
 SCHEDULES = 16
 
 
+class Unseen(int):
+    """The seed of a check's world, in the run whose data comes from a seed that only the grader knows."""
+
+
 def seeds_of(definition):
     marker = definition.get_closest_marker('seeds')
     if marker is None:
@@ -40,6 +44,11 @@ def id_of(item):
     others = _case_of(item)
     name = item.originalname or item.name.split('[')[0]
     return '::'.join([*item.nodeid.split('[')[0].split('::')[:-1], name]) + (f'[{"-".join(others)}]' if others else '')
+
+
+def name_of(item: pytest.Item) -> str:
+    """Returns the id without its file."""
+    return id_of(item).partition('::')[2]
 
 
 def _case_of(item):
@@ -100,7 +109,7 @@ def describe(item):
     """Describes one check on one seed as plain data."""
     return {
         'id': id_of(item), 'title': title_of(item), 'seed': seed_of(item), 'points': points_of(item), 'hidden': is_hidden(item),
-        'hint': hint_of(item),
+        'hint': hint_of(item), 'unseen': isinstance(seed_of(item), Unseen),
     }
 
 

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from .cluster import Deployed, KubectlResult
     from .failures import Failure
     from .images import Image
+    from .model import Model
 
 # Arguments for the scope of a fault. All others belong to the fault itself.
 _SCOPE = {'from_': 'from', 'to': 'to', 'toxicity': 'toxicity', 'duration': 'duration', 'mode': 'mode', 'value': 'value'}
@@ -321,6 +322,17 @@ class Lab:
         __tracebackhide__ = True
         from .bad_inputs import assert_no_500
         assert_no_500(self, method, url, json, headers, huge)
+
+    def compare(self, model: Model, state: object, steps: Iterable[tuple | list[tuple]], *, headers: dict[str, str] | None = None,
+                timeout: float = 30) -> list[Response]:
+        """Sends requests, and fails unless each gets the response that `model(state, request)` returns. Returns all responses.
+
+        A step is a request as for `at_once`, or a list of them: these are sent at once, and may be handled in any order. The model changes
+        a copy of `state`. It returns a status (or a set of them), optionally with a part of the body and a reason: `409, "no cups were left"`.
+        """
+        __tracebackhide__ = True
+        from .model import compare
+        return compare(self, model, state, steps, headers=headers, timeout=timeout)
 
     # -- searches ----------------------------------------------------------------------------------------------------
     def every_order(self, *requests, setup=(), within=2, recovery=10, crashes=1, reorders=1, crash=None, most=500):

@@ -1,4 +1,4 @@
-"""The judge's pytest plugin: the `lab` fixture, the markers, a run of each check on each of its seeds, and the results.
+"""The judge's pytest plugin: the fixtures `lab` and `draw`, the markers, a run of each check on each of its seeds, and the results.
 
 It is loaded by name (`-p faultline.lab.plugin`). PYTEST_DONT_REWRITE: this file has no assertions.
 """
@@ -11,6 +11,7 @@ from ..core import signals
 from ..core.machine import machine
 from ..patches import pytest_fixtures
 from . import checks, failure_message, racing_checks, resumed_session
+from .draw import Draw
 from .lab import Lab
 from .wire import LabDidNotStart, ask
 
@@ -31,7 +32,10 @@ def pytest_configure(config):
 
 def pytest_generate_tests(metafunc):
     seeds = checks.seeds_of(metafunc.definition)
-    metafunc.parametrize('lab_seed', seeds, indirect=True, ids=[f'seed={seed}' for seed in seeds])
+    ids = [f'seed={seed}' for seed in seeds]
+    if 'FAULTLINE_UNSEEN' in os.environ and '_drawn' in metafunc.fixturenames:
+        seeds, ids = [*seeds, checks.Unseen(seeds[0])], [*ids, 'seed=unseen']
+    metafunc.parametrize('lab_seed', seeds, indirect=True, ids=ids)
 
 
 def pytest_collection_modifyitems(items):
@@ -89,13 +93,26 @@ def lab_seed(request):
 
 
 @pytest.fixture
+def _drawn(request: pytest.FixtureRequest, lab_seed: int) -> Draw:
+    """Marks the checks that draw their data, even in a course that has a fixture of its own called `draw`."""
+    seed = ask('unseen_seed')['seed'] if isinstance(lab_seed, checks.Unseen) else lab_seed
+    return Draw(seed, checks.name_of(request.node))
+
+
+@pytest.fixture
+def draw(_drawn: Draw) -> Draw:
+    """Returns the source of a check's data: names, amounts and orders that the seed chooses."""
+    return _drawn
+
+
+@pytest.fixture
 def lab(request, lab_seed):
     """Returns a fresh world in which every service is started and ready."""
     __tracebackhide__ = True
     answer = ask('open', seed=lab_seed)
     if answer['problem']:
         raise LabDidNotStart('\n'.join([answer['problem'], *answer['log']]), pytrace=False)
-    world = Lab(lab_seed, answer['now'])
+    world = Lab(int(lab_seed), answer['now'])
     racing_checks.prepare(request.node, world, answer.get('steered', False))
     return world
 

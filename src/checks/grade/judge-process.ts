@@ -44,7 +44,8 @@ export interface JudgeRequest extends CheckRequest {
 }
 
 /** `isShared`: the judge asks for each check, because others run some of them. */
-export function judgeSpec({ run, checks, seeds, only, untilFailed, tests }: JudgeRequest, isShared = false): JudgeSpec {
+export function judgeSpec(request: JudgeRequest, isShared = false): JudgeSpec {
+  const { run, checks, seeds, unseenSeed, only, untilFailed, tests } = request
   if (tests !== undefined) return testsSpec(run, tests)
   return {
     argv: [
@@ -61,6 +62,8 @@ export function judgeSpec({ run, checks, seeds, only, untilFailed, tests }: Judg
     env: {
       ...ENVIRONMENT,
       FAULTLINE_SEEDS: (seeds.length > 0 ? seeds : [run.seed]).join(','),
+      // The judge asks for the seed itself, so that one judge can serve every submission.
+      ...(unseenSeed === undefined ? {} : { FAULTLINE_UNSEEN: '1' }),
       ...(isShared ? { FAULTLINE_SHARED: '1' } : {}),
     },
     seed: run.seed,

@@ -12,6 +12,8 @@ const checkSchema = z.object({
   points: z.number().check(z.minimum(0)),
   hidden: z.boolean(),
   hint: z.string(),
+  /** The run whose data comes from the request's `unseenSeed`. `seed` is that of its world. */
+  unseen: z.optional(z.boolean()),
 })
 export type Check = z.infer<typeof checkSchema>
 
@@ -52,6 +54,7 @@ const judgeRequestSchema = z.discriminatedUnion('op', [
     /** `seq` of the answers that the failing check was examining. */
     looked_at: z.array(z.int()),
   }),
+  z.object({ op: z.literal('unseen_seed') }),
   // the world of a check
   z.object({ op: z.literal('open'), seed: z.int() }),
   /** `files`: the files of a service that the check provides, identified by `name`. */

@@ -23,6 +23,7 @@ type WorldRequest = Exclude<
       | 'ready'
       | 'started'
       | 'finished'
+      | 'unseen_seed'
       | 'open'
       | 'experiment'
       | 'run_tests'

@@ -158,6 +158,8 @@ class Session {
       case 'finished':
         await this.#finish(request)
         return {}
+      case 'unseen_seed':
+        return { seed: this.#request.unseenSeed }
       case 'open':
         return this.#open(request.seed)
       case 'experiment':
@@ -189,11 +191,18 @@ class Session {
 
   async #collected(checks: Check[]): Promise<Answer> {
     this.#hasCollected = true
-    const planned = checks.map(({ id, title, seed, points, hidden }) => ({ id, title, seed, points, hidden }))
+    const planned = checks.map((check) => {
+      const { id, title, points, hidden } = check
+      return { id, title, seed: this.#reportedSeed(check), points, hidden }
+    })
     this.#listener.collected?.(checks.length, planned)
     if (this.#deps.shared && checks.length > 0 && this.#broken === '')
       await this.#worlds.prepare(this.#deps.shared.seed)
     return {}
+  }
+
+  #reportedSeed({ seed, unseen }: Pick<Check, 'seed' | 'unseen'>): number {
+    return unseen ? (this.#request.unseenSeed ?? seed) : seed
   }
 
   #begin(check: Check): void {
@@ -307,7 +316,7 @@ class Session {
     return this.#labApi
   }
 
-  async #finish({ op: _op, looked_at: lookedAt, ...result }: RequestOf<'finished'>): Promise<void> {
+  async #finish({ op: _op, looked_at: lookedAt, unseen, ...result }: RequestOf<'finished'>): Promise<void> {
     const world = this.#world
     const shown =
       world && (result.outcome === 'failed' || result.outcome === 'error')
@@ -323,9 +332,10 @@ class Session {
     await this.#search.close()
     const final = await this.#blameStartUp(whole, shown)
     this.#check = null
-    this.#results.push(final.result)
-    this.#listener.result(final.result)
-    if (final.shown) this.#listener.log(whole.id, whole.seed, final.shown.log)
+    const reported = { ...final.result, seed: this.#reportedSeed({ seed: whole.seed, unseen }) }
+    this.#results.push(reported)
+    this.#listener.result(reported)
+    if (final.shown) this.#listener.log(reported.id, reported.seed, final.shown.log)
   }
 
   /** [G21] If a service did not start, that is the result of the check, whatever the check itself has observed. */
