@@ -39,10 +39,10 @@ def test_good_orders(lab):
     'The quantity must be a whole number of at least 1: `quantity: int = Field(default=1, ge=1)`. "ge" means '
     '"greater than or equal to".'
 )
-def test_quantities(lab):
+def test_quantities(lab, draw):
     """A quantity that is not a positive whole number is rejected with a 422"""
-    for item, quantity in (("cup", -3), ("cup", 0), ("teapot", -1), ("kettle", 1.5), ("cup", "many"), ("cup", None)):
-        rejected = place(lab, {"item": item, "quantity": quantity}, status=422)
+    for quantity in (draw.integer(-99, -2), 0, -1, draw.integer(1, 4) + 0.5, "many", None):
+        rejected = place(lab, {"item": draw.choice(PRICES), "quantity": quantity}, status=422)
         says(lab, rejected, "quantity" in message_of(rejected).lower(), "name the invalid field", hint=WHERE)
     expect_nothing_changed(lab, "only orders with invalid quantities had been sent")
 
@@ -52,21 +52,21 @@ def test_quantities(lab):
     'Pydantic ignores fields that the model does not declare, unless you write `class NewOrder(BaseModel, '
     'extra="forbid")`.'
 )
-def test_misspelled_fields(lab):
+def test_misspelled_fields(lab, draw):
     """A misspelled or unknown field is rejected with a 422"""
     for field, rest in (("quantitty", {"item": "cup"}), ("total", {"item": "teapot", "quantity": 2})):
         rejected = place(lab, {**rest, field: 3}, status=422)
         says(lab, rejected, field in message_of(rejected).lower(), f"name the field `{field}`", hint=WHERE)
-    for unknown in ({"id": "o-1"}, {"note": None}):
+    for unknown in ({"id": "o-1"}, {draw.word(): None}):
         place(lab, {"item": "kettle", "quantity": 1, **unknown}, status=422)
     expect_nothing_changed(lab, "only orders with unknown fields had been sent")
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Raise `HTTPException(404, ...)` if the order is not in ORDERS, and put its ID in the message.")
-def test_unknown_order(lab):
+def test_unknown_order(lab, draw):
     """An order that does not exist gets a 404"""
-    for order in ("o-99", "teapot", "o-3", "o-0", "o--1", "9b1deb4d-3b7d-4bad-9bdd-2b0d7b3dcb6d"):
+    for order in (draw.id("o-"), "teapot", "o-3", "o-0", "o--1", "9b1deb4d-3b7d-4bad-9bdd-2b0d7b3dcb6d"):
         rejected = lab.get(f"{ORDERS}/{order}")
         if rejected.status != 404:
             explain_mistakes(lab, rejected)
@@ -79,9 +79,10 @@ def test_unknown_order(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Raise `HTTPException(422, ...)` if the item is not in PRICES, and put its name in the message.")
-def test_unknown_item(lab):
+def test_unknown_item(lab, draw):
     """An item that the shop does not sell is rejected with a 422"""
-    for new in ({"item": "elephant"}, {"item": "saucer", "quantity": 500}, {"item": "tea"}, {"item": "cupboard"}):
+    too_many = {"item": draw.word(), "quantity": draw.integer(41, 999)}
+    for new in ({"item": "elephant"}, too_many, {"item": "tea"}, {"item": "cupboard"}):
         rejected = place(lab, new, status=422)
         text = message_of(rejected).lower()
         named = new["item"] in text or all(item in text for item in PRICES)
@@ -95,7 +96,7 @@ def test_unknown_item(lab):
     "Compare the quantity with the item's STOCK, and raise `HTTPException(409, ...)` if it is larger. "
     "Say how many are left."
 )
-def test_not_enough_in_stock(lab):
+def test_not_enough_in_stock(lab, draw):
     """An order for more than is in stock gets a 409 and changes nothing"""
     rejected = place(lab, {"item": "teapot", "quantity": 6}, status=409)
     says(lab, rejected, has_number(rejected, 5), "say how many are left")
@@ -130,6 +131,9 @@ def test_not_enough_in_stock(lab):
     )
     lab.hint(f"A rejected order must not appear in the list. {CHECK_FIRST}")
     expect_orders(lab, 7, "five orders had been accepted after the first two, and the others rejected")
+    lab.hint("Accept an order if its quantity is at most what is left, and reduce the stock by that quantity.")
+    orders = [("POST", ORDERS, {"item": "cup", "quantity": quantity}) for quantity in draw.integers(1, 20, count=6)]
+    lab.compare(sell, {"cup": 40}, draw.sequence(orders))
 
 
 @pytest.mark.points(4)
@@ -190,6 +194,16 @@ def test_one_shape(lab):
         place(lab, new, status=422)
     lab.hint("Keep exceptions and tracebacks in the log. Build the response only from `msg` and `loc`.")
     lab.assert_no_leak("main.py")
+
+
+def sell(stock, request):
+    """A model of POST /orders."""
+    item, quantity = request.json["item"], request.json["quantity"]
+    reason = f"the stock of {item}s was {stock[item]}"
+    if quantity > stock[item]:
+        return 409, reason
+    stock[item] -= quantity
+    return 201, {"total": PRICES[item] * quantity}, reason
 
 
 def place(lab, new, status=201, when=""):
