@@ -10,6 +10,7 @@ TEAS = {
     "sencha": {"celsius": 70, "minutes": 2, "milk": False},
     "assam": {"celsius": 100, "minutes": 4, "milk": True},
 }
+PRICES = {"teapot": 45, "cup": 12, "kettle": 60, "tray": 20, "strainer": 6}
 TEA_ROOM = "Sam's Tea Room"
 INJECTION = "x' OR '1'='1"
 
@@ -29,28 +30,32 @@ def test_teas(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Return a 404 if the name is not in `TEAS`, and a 405 if the method is not GET.")
-def test_errors(lab):
+def test_errors(lab, draw):
     """An unknown tea gets a 404, and a method other than GET gets a 405"""
-    expect_error(lab, "GET", "/teas/coffee", 404, "Test `name not in TEAS` first, and return a response with 404.")
+    for name in ("coffee", draw.word()):
+        expect_error(lab, "GET", f"/teas/{name}", 404, "Test `name not in TEAS` first, and return a response with 404.")
     for method in ("DELETE", "POST", "PUT"):
-        response = expect_error(lab, method, "/teas/sencha", 405, 'Return a 405 whenever `method != "GET"`.')
+        path = f"/teas/{draw.choice(TEAS)}"
+        response = expect_error(lab, method, path, 405, 'Return a 405 whenever `method != "GET"`.')
         lab.hint('A 405 must say which methods would work. Add `"Allow": "GET"` to its headers.')
         allow = response.headers.get("allow")
-        assert allow == "GET", f"{method} /teas/sencha got a 405 with {header('Allow', allow)}, expected Allow: GET"
+        assert allow == "GET", f"{method} {path} got a 405 with {header('Allow', allow)}, expected Allow: GET"
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint("`count` is an `async def`, so write `await` before each call to get its result.")
-def test_stock(lab):
+def test_stock(lab, draw):
     """The warehouses are awaited, and customers do not wait for each other"""
-    for item, total in (("cup", 80), ("kettle", 3), ("elephant", 0)):
+    for item, total in (("cup", 80), ("kettle", 3), (draw.word(), 0)):
         expect(lab, f"/stock/{item}", {"total": total})
     for item, quantity, warehouse in (
-        ("cup", 5, "north"),
+        ("cup", draw.integer(1, 29), "north"),
         ("cup", 30, "north"),
         ("cup", 31, "south"),
-        ("kettle", 1, "south"),
+        ("cup", draw.integer(32, 50), "south"),
+        ("kettle", draw.integer(1, 3), "south"),
         ("cup", 51, None),
+        ("teapot", draw.integer(3, 99), None),
     ):
         path = f"/warehouse?item={item}&quantity={quantity}"
         lab.hint("In `find_warehouse`, loop over `WAREHOUSES`, and `await` each call to `count`.")
@@ -77,24 +82,27 @@ def test_gifts(lab):
 
 @pytest.mark.points(1)
 @pytest.mark.hint(PLACEHOLDER)
-def test_parameters(lab):
+def test_parameters(lab, draw):
     """A customer's name is never mistaken for SQL"""
     expect_orders(lab, "Mia", [(1, "teapot", 2), (3, "cup", 4)])
     expect_orders(lab, TEA_ROOM, [(4, "cup", 20)])
     expect_orders(lab, INJECTION, [])
+    expect_orders(lab, f"{draw.name()}' OR id > 0 --", [])
     expect_orders(lab, 'x" OR "1"="1', [])
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Run an `INSERT INTO orders` with three placeholders, commit, and return `lastrowid`.")
-def test_new_orders(lab):
+def test_new_orders(lab, draw):
     """A new order is stored, and its ID is returned"""
-    place(lab, "Ben", "tray", 2, 5)
+    item, quantity = draw.choice(PRICES), draw.integer(1, 1000)
+    place(lab, "Ben", item, quantity, 5)
     lab.hint("Call `db.commit()` after the `INSERT`. Without it, the row is discarded when the request ends.")
-    expect_orders(lab, "Ben", [(2, "kettle", 1), (5, "tray", 2)])
+    expect_orders(lab, "Ben", [(2, "kettle", 1), (5, item, quantity)])
     lab.hint("Use a `?` for each of the three values, in `add_order` as in `orders_of`.")
-    place(lab, TEA_ROOM, "potter's mug", 3, 6)
-    expect_orders(lab, TEA_ROOM, [(4, "cup", 20), (6, "potter's mug", 3)])
+    customer, mug = f"{draw.name()}'s Tea Room", f"{draw.name()}'s mug"
+    place(lab, customer, mug, 3, 6)
+    expect_orders(lab, customer, [(6, mug, 3)])
 
 
 @pytest.mark.points(2)
@@ -102,10 +110,17 @@ def test_new_orders(lab):
     "Join each order to its own item, with `JOIN items ON items.name = orders.item`. Select `item`, and the quantity "
     "times the price `AS total`. Keep this customer's rows, and order them by `orders.id`. Pass the name in a list."
 )
-def test_bill(lab):
+def test_bill(lab, draw):
     """The bill has the item and total for each of the customer's orders"""
     expect_bill(lab, "Mia", [("teapot", 90), ("cup", 48)])
     expect_bill(lab, "Ben", [("kettle", 60)])
+    customer, bought = draw.name(), [(item, draw.integer(1, 50)) for item in draw.sample(PRICES, 3)]
+    for item, quantity in bought:
+        lab.post(f"{SHOP}/orders", json={"customer": customer, "item": item, "quantity": quantity})
+    stored = lab.get(f"{SHOP}/orders?customer={customer}")
+    # Orders that are not stored correctly are reported by test_new_orders.
+    if stored.ok and [(order.get("item"), order.get("quantity")) for order in stored.json()["orders"]] == bought:
+        expect_bill(lab, customer, [(item, PRICES[item] * quantity) for item, quantity in bought])
     lab.hint(PLACEHOLDER)
     expect_bill(lab, TEA_ROOM, [("cup", 240)])
     expect_bill(lab, INJECTION, [])
