@@ -44,7 +44,7 @@ def test_lists_every_order(lab):
     "Read ORDERS inside the function, on every request. A result that is computed once, or kept in a cache, "
     "never changes."
 )
-def test_shows_a_new_order(lab):
+def test_shows_a_new_order(lab, draw):
     """New orders appear at the end of the list"""
     # A solution that caches this response will miss the new orders.
     first = get_orders(lab, status=None)
@@ -52,7 +52,11 @@ def test_shows_a_new_order(lab):
     is_reversed = ids_in(first) == ["o-2", "o-1"]
     has_shape = orders_in(read_json(lab, first)) == AT_START
     expected = list(AT_START)
-    for new, times in ((KETTLES, 9), ({"item": "Tea cosy", "quantity": 250}, 1), ({"item": "cup", "quantity": 1}, 90)):
+    for new, times in (
+        (KETTLES, 9),
+        ({"item": f"{draw.name()} tea cosy", "quantity": draw.integer(101, 999)}, 1),
+        ({"item": draw.word(), "quantity": 1}, draw.integer(90, 99)),
+    ):
         for placed in lab.burst(ORDERS, times=times, method="POST", json=new):
             assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201 as in the starter"
             expected.append({"id": f"o-{len(expected) + 1}", **new})
