@@ -29,36 +29,38 @@ ONCE = "The order exists only for the first DELETE. Put its items back only then
     'Add a function with `@app.put("/orders/{order_id}")`. Like `place_order`, it calls `take` and `save`, '
     "but with the ID from the path."
 )
-def test_put_creates_an_order(lab):
+def test_put_creates_an_order(lab, draw):
     """PUT creates an order with the ID that the app chose"""
-    created = put(lab, "b-1", 2)
-    expect_created(lab, created, "b-1 was a new order")
+    first, second, quantity = draw.id("b-"), draw.id("b-"), draw.integer(2, 8)
+    left = STOCK["kettle"] - quantity
+    created = put(lab, first, quantity)
+    expect_created(lab, created, f"{first} was a new order")
     lab.hint("The app chose the ID, and will use it to fetch the order. Save the order under the ID from the path.")
-    expect_order(lab, "b-1", 2, "PUT /orders/b-1 had ordered two kettles")
+    expect_order(lab, first, quantity, f"PUT /orders/{first} had ordered {quantity} kettles")
     lab.hint(RETURN)
-    expect_body(created, "b-1", 2, "PUT /orders/b-1 ordered two kettles, and the response")
+    expect_body(created, first, quantity, f"PUT /orders/{first} ordered {quantity} kettles, and the response")
     lab.hint("Take the kettles out of stock with `take`.")
-    expect_stock(lab, "two kettles had been ordered", kettle=8)
+    expect_stock(lab, f"{quantity} kettles had been ordered", kettle=left)
     lab.hint("A PUT needs the same validation as a POST. Accept a `NewOrder`, and call `take` before `save`.")
     for new, status in (
-        ({"item": "elephant"}, 422),
+        ({"item": draw.word()}, 422),
         ({"item": "kettle", "quantity": 0}, 422),
         ({"item": "kettle", "quantity": -1}, 422),
         ({"item": "kettle", "quantitty": 2}, 422),
         ({}, 422),
-        ({"item": "kettle", "quantity": 9}, 409),
-        ({"item": "kettle", "quantity": 9}, 409),
+        ({"item": "kettle", "quantity": left + 1}, 409),
+        ({"item": "kettle", "quantity": left + 1}, 409),
     ):
-        expect_rejected(lab, "b-2", new, status, "eight kettles were left")
+        expect_rejected(lab, second, new, status, f"{left} kettles were left")
     lab.hint("A rejected order must leave no trace. Call `take` first: it raises if the order cannot be placed.")
-    when = "every PUT for b-2 had been rejected"
-    missing = lab.get(f"{ORDERS}/b-2")
-    assert missing.status == 404, f"{when}, and GET /orders/b-2 got {missing.summary}, expected 404"
-    expect_stock(lab, when, kettle=8)
-    expect_created(lab, put(lab, "b-2", 8), f"{when} until now")
+    when = f"every PUT for {second} had been rejected"
+    missing = lab.get(f"{ORDERS}/{second}")
+    assert missing.status == 404, f"{when}, and GET /orders/{second} got {missing.summary}, expected 404"
+    expect_stock(lab, when, kettle=left)
+    expect_created(lab, put(lab, second, left), f"{when} until now")
     expect_stock(lab, "all ten kettles had been ordered", kettle=0)
     lab.hint("The app may choose any ID, and may leave out the quantity, as in a POST.")
-    uuid = "9b1deb4d-3b7d-4bad-9bdd-2b0d7b3dcb6d"
+    uuid = draw.id("9b1deb4d-3b7d-4bad-9bdd-2b0d7b3")
     expect_created(lab, lab.put(f"{ORDERS}/{uuid}", json={"item": "teapot"}), f"{uuid} was a new order")
     expect_order(lab, uuid, 1, "a teapot had been ordered", item="teapot")
     expect_stock(lab, "all ten kettles and a teapot had been ordered", kettle=0, teapot=4)
@@ -103,10 +105,11 @@ def test_the_same_order_twice(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(CHANGES)
-def test_a_changed_order(lab):
+def test_a_changed_order(lab, draw):
     """A PUT with a different quantity changes the order"""
     put(lab, "b-1", 10)
-    for quantity in (4, 4, 10, 2, 4, 9):
+    fewer = draw.integer(4, 8)
+    for quantity in (fewer, fewer, 10, draw.integer(2, 3), fewer, 9):
         when = f"b-1 had been changed to {quantity} kettles"
         changed = put(lab, "b-1", quantity)
         expect_updated(lab, changed, when)
@@ -141,6 +144,10 @@ def test_a_changed_order(lab):
     cancel(lab, "b-1", "DELETE")
     cancel(lab, order, "DELETE")
     expect_stock(lab, f"b-1 and {order} had been changed and then cancelled", cup=38)
+    lab.hint(f"An order can grow by as many as are left. {CHANGES}")
+    urls = [f"{ORDERS}/{draw.id('b-')}" for _ in range(2)]
+    changes = [("PUT", draw.choice(urls), {"item": "cup", "quantity": n}) for n in draw.integers(2, 39, count=5)]
+    lab.compare(reserve, {"left": 38, "orders": {}}, [*draw.sequence(changes), ("GET", f"{SHOP}/stock")])
 
 
 @pytest.mark.points(2)
@@ -171,44 +178,59 @@ def test_two_customers(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(ONCE)
-def test_cancel_twice(lab):
+def test_cancel_twice(lab, draw):
     """Cancelling an order twice has the same effect as cancelling it once"""
-    put(lab, "b-1", 6)
+    own, unknown, quantity = draw.id("b-"), draw.id("b-"), draw.integer(2, 10)
+    put(lab, own, quantity)
     for nth in ("first", "second", "third"):
-        cancel(lab, "b-1", f"the {nth} DELETE", exists=nth == "first")
-        expect_stock(lab, f"an order for six kettles had been cancelled, and this was the {nth} DELETE")
+        cancel(lab, own, f"the {nth} DELETE", exists=nth == "first")
+        expect_stock(lab, f"an order for {quantity} kettles had been cancelled, and this was the {nth} DELETE")
     lab.hint("A cancelled order must be removed from ORDERS, or clearly marked as cancelled.")
-    shown = lab.get(f"{ORDERS}/b-1")
+    shown = lab.get(f"{ORDERS}/{own}")
     is_marked = shown.ok and "cancel" in shown.text.lower()
     assert shown.status in GONE or is_marked, (
-        f"b-1 had been cancelled, and GET /orders/b-1 got {shown.summary}, expected 404"
+        f"{own} had been cancelled, and GET /orders/{own} got {shown.summary}, expected 404"
     )
     for order in lab.get(ORDERS).json()["orders"]:
-        assert order["id"] != "b-1" or "cancel" in json.dumps(order).lower(), (
-            f"b-1 had been cancelled, and GET /orders lists {json.dumps(order)}, expected it to be gone"
+        assert order["id"] != own or "cancel" in json.dumps(order).lower(), (
+            f"{own} had been cancelled, and GET /orders lists {json.dumps(order)}, expected it to be gone"
         )
     lab.hint(ONCE)
-    cancel(lab, "b-99", "there never was an order b-99, and DELETE", exists=False)
+    cancel(lab, unknown, f"there never was an order {unknown}, and DELETE", exists=False)
     cancel(lab, "o-2", "DELETE")
     cancel(lab, "o-2", "the second DELETE", exists=False)
     expect_stock(lab, "o-2, an order for four cups, had been cancelled twice", cup=44)
     expect_order(lab, "o-1", 1, "only other orders had been cancelled", item="teapot")
     lab.hint("Once an order is cancelled, its ID is free again. Do not remember its old quantity anywhere.")
-    when = "b-1 had been cancelled, and then placed again for six kettles"
-    put(lab, "b-1", 6)
-    expect_order(lab, "b-1", 6, when)
-    expect_stock(lab, when, cup=44, kettle=4)
+    when = f"{own} had been cancelled, and then placed again for {quantity} kettles"
+    put(lab, own, quantity)
+    expect_order(lab, own, quantity, when)
+    expect_stock(lab, when, cup=44, kettle=10 - quantity)
     lab.hint(ONCE)
-    for copy in lab.burst(f"{ORDERS}/b-1", times=3, method="DELETE"):
+    for copy in lab.burst(f"{ORDERS}/{own}", times=3, method="DELETE"):
         good = copy.status in (204, *GONE)
-        assert good, f"three DELETEs for b-1 arrived at once, and one got {copy.summary}, expected 204 or 404"
-    expect_stock(lab, "three DELETEs for the new b-1 had arrived at once", cup=44)
+        assert good, f"three DELETEs for {own} arrived at once, and one got {copy.summary}, expected 204 or 404"
+    expect_stock(lab, f"three DELETEs for the new {own} had arrived at once", cup=44)
     # A missing 201 for an ID that was never used is reported by test_put_creates_an_order.
     if put(lab, "b-2", 2).status == 201:
-        expect_created(lab, put(lab, "b-1", 8), "b-1 had been cancelled")
+        expect_created(lab, put(lab, own, 8), f"{own} had been cancelled")
         lab.hint(ONCE)
-        cancel(lab, "b-1", "the kettles were sold out, and DELETE")
+        cancel(lab, own, "the kettles were sold out, and DELETE")
         expect_stock(lab, "an order for the last eight kettles had been cancelled", cup=44, kettle=8)
+
+
+def reserve(cups, request):
+    """A model of PUT for cups, and of GET /stock."""
+    if request.method == "GET":
+        return 200, {"cup": cups["left"]}
+    quantity, had = request.json["quantity"], cups["orders"].get(request.path, 0)
+    reason = f"the stock of cups was {cups['left']}, the order had {had}"
+    if quantity - had > cups["left"]:
+        return 409, reason
+    cups["left"] -= quantity - had
+    cups["orders"][request.path] = quantity
+    # A missing 201 is reported by test_put_creates_an_order.
+    return 200 if had else {200, 201}, {"quantity": quantity, "total": PRICES["cup"] * quantity}, reason
 
 
 def put(lab, order, quantity, item="kettle"):
