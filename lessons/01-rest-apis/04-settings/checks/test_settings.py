@@ -53,16 +53,19 @@ def test_settings(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("The bill needs the settings too. Use `settings.currency`, and add `settings.delivery` once.")
-def test_bills(lab):
+def test_bills(lab, draw):
     """Each shop adds its own delivery charge, and bills in its own currency"""
     for city in SHOPS:
         expect_bill(lab, city, "o-1", 45, "a teapot costs 45")
     for city in OPEN:
+        order, kettles, cups = draw.id("b-"), draw.integer(2, 20), draw.integer(2, 40)
+        url = f"http://{city}:8001/orders/{order}"
         # A rejected order is reported by test_the_rest_still_works.
-        if lab.put(f"http://{city}:8001/orders/b-1", json={"item": "kettle", "quantity": 3}).ok:
-            expect_bill(lab, city, "b-1", 180, "three kettles cost 180")
-            if lab.put(f"http://{city}:8001/orders/b-1", json={"item": "cup", "quantity": 2}).ok:
-                expect_bill(lab, city, "b-1", 24, "b-1 had been changed to two cups, which cost 24")
+        if lab.put(url, json={"item": "kettle", "quantity": kettles}).ok:
+            expect_bill(lab, city, order, 60 * kettles, f"{kettles} kettles cost {60 * kettles}")
+            if lab.put(url, json={"item": "cup", "quantity": cups}).ok:
+                when = f"{order} had been changed to {cups} cups, which cost {12 * cups}"
+                expect_bill(lab, city, order, 12 * cups, when)
 
 
 @pytest.mark.points(2)
@@ -81,14 +84,15 @@ def test_other_settings(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("All three endpoints need the same check. Write it once, in a dependency, and use it in each.")
-def test_unknown_orders(lab):
+def test_unknown_orders(lab, draw):
     """An order that does not exist gets a 404 from every endpoint"""
+    never, later = f"/orders/{draw.id('o-')}", f"/orders/{draw.id('b-')}"
     for city, method, path in (
-        ("berlin", "GET", "/orders/o-99/bill"),
-        ("berlin", "PUT", "/orders/o-99/gift"),
-        ("berlin", "GET", "/orders/o-99"),
-        ("zurich", "PUT", "/orders/b-7/gift"),
-        ("zurich", "GET", "/orders/b-7/bill"),
+        ("berlin", "GET", f"{never}/bill"),
+        ("berlin", "PUT", f"{never}/gift"),
+        ("berlin", "GET", never),
+        ("zurich", "PUT", f"{later}/gift"),
+        ("zurich", "GET", f"{later}/bill"),
         ("basel", "GET", "/orders/o-2"),
         ("basel", "GET", "/orders/o-2/bill"),
     ):
@@ -99,10 +103,10 @@ def test_unknown_orders(lab):
         )
     lab.hint("Look the order up in ORDERS on every request. It may have been placed since the last one.")
     # A rejected order is reported by test_the_rest_still_works.
-    if lab.put("http://zurich:8001/orders/b-7", json={"item": "cup"}).ok:
-        for method, path in (("GET", "/orders/b-7"), ("GET", "/orders/b-7/bill"), ("PUT", "/orders/b-7/gift")):
+    if lab.put(f"http://zurich:8001{later}", json={"item": "cup"}).ok:
+        for method, path in (("GET", later), ("GET", f"{later}/bill"), ("PUT", f"{later}/gift")):
             found = lab.request(method, f"http://zurich:8001{path}")
-            assert found.status != 404, f"b-7 had now been placed, and {method} {path} still got 404, expected 200"
+            assert found.status != 404, f"the order now existed, and {method} {path} still got 404, expected 200"
 
 
 @pytest.mark.points(3)
@@ -110,11 +114,12 @@ def test_unknown_orders(lab):
     "Write a dependency that raises a 409 if the shop is closed, and add it to both `@app.put` endpoints. "
     "Raise the exception rather than returning it: FastAPI ignores this dependency's return value."
 )
-def test_closed(lab):
+def test_closed(lab, draw):
     """While a shop is closed, nobody can place or change an order"""
-    paths = ("/orders/o-1", "/orders/b-1")
+    paths = ("/orders/o-1", "/orders/b-1", f"/orders/{draw.id('b-')}")
+    drawn = [(path, {"item": "teapot", "quantity": draw.integer(2, 40)}, None) for path in paths]
     before = [lab.get(f"http://basel:8001{path}").summary for path in paths]
-    for path, body, _ in (*CHANGES, *CHANGES, ("/orders/o-1", {"item": "teapot", "quantity": 3}, 200)):
+    for path, body, _ in (*CHANGES, *CHANGES, *drawn):
         rejected = lab.put(f"http://basel:8001{path}", json=body)
         assert rejected.status in CLOSED, f"basel is closed, and PUT {path} got {rejected.summary}, expected 409"
     lab.hint("Reject the request in a dependency. If it raises, the endpoint never runs, so nothing changes.")
