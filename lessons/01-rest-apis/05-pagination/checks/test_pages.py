@@ -10,6 +10,8 @@ ORDERS = "http://orders:8001/orders"
 ITEMS = ["teapot", "cup", "kettle"]
 AT_START = {f"o-{number}": {"id": f"o-{number}", "item": ITEMS[number % 3]} for number in range(1250, 1000, -1)}
 NEWEST_FIRST = list(AT_START)
+# None of these is the default, and each leaves a last page that is partly full, with more than one order.
+SIZES = range(26, 50)
 
 PLACE = (
     "Do not count how many orders to skip, because that number changes. Put the ID of this page's last order in the "
@@ -23,11 +25,12 @@ FRESH = "Read ORDERS afresh on every request, so that each page is up to date."
     "Return the orders newest first, with a `next` that leads to the following page. "
     "First filter out the orders that are not older than `before`, and only then cut the list down to `limit`."
 )
-def test_every_order_once(lab):
+def test_every_order_once(lab, draw):
     """Page by page, every order appears once, newest first"""
-    pages = list(read_all(lab, 30))
+    size = draw.choice(SIZES)
+    pages = list(read_all(lab, size))
     assert len(pages) > 1, (
-        f"250 orders were read with limit=30, and the first page had {len(pages[0])} orders and no `next`"
+        f"250 orders were read with limit={size}, and the first page had {len(pages[0])} orders and no `next`"
     )
     seen = [order for page in pages for order in page]
     if pages[1][:1] == pages[0][-1:]:
@@ -38,7 +41,7 @@ def test_every_order_once(lab):
     expect_once(seen, NEWEST_FIRST, "nobody placed or cancelled an order")
     assert seen == NEWEST_FIRST, f"the pages started with {', '.join(seen[:3])}, expected all orders newest first"
     lab.hint("The link must lead to a page of the same size, so it needs the `limit` too.")
-    expect_full(pages, 30)
+    expect_full(pages, size)
     lab.hint("Even one order left over needs a next page. Return a link if there are more older orders than `limit`.")
     seen = [order for page in read_all(lab, 83) for order in page]
     expect_once(seen, NEWEST_FIRST, "three pages of 83 left one order for the fourth")
@@ -69,42 +72,46 @@ def test_every_order_once(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(PLACE)
-def test_new_orders(lab):
+def test_new_orders(lab, draw):
     """New orders do not shift the next page"""
     seen, new = [], []
-    for page in read_all(lab, 30):
+    size, customers, small = draw.choice(SIZES), draw.integer(2, 3), draw.integer(3, 9)
+    for page in read_all(lab, size):
         seen += page
-        for _ in range(2):
+        for _ in range(customers):
             placed = lab.post(ORDERS, json={"item": "cup"})
             assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201"
             new.insert(0, placed.json()["id"])
-    expect_once(seen, NEWEST_FIRST, "two customers placed an order after each page")
+    expect_once(seen, NEWEST_FIRST, f"{customers} customers placed an order after each page")
     lab.hint(f"The first page starts with the newest order, whatever its ID. {FRESH}")
-    page, expected = read(lab, f"{ORDERS}?limit=30")[0], (new + NEWEST_FIRST)[:30]
+    page, expected = read(lab, f"{ORDERS}?limit={size}")[0], (new + NEWEST_FIRST)[:size]
     assert page == expected, (
         f"{len(new)} orders had been placed, and the first page had {span(page)}, expected {span(expected)}"
     )
     lab.hint(f"A page can also end with a new order. {FRESH}")
-    seen, expected = [order for page in islice(read_all(lab, 8), 3) for order in page], (new + NEWEST_FIRST)[:24]
+    seen = [order for page in islice(read_all(lab, small), 3) for order in page]
+    expected = (new + NEWEST_FIRST)[: 3 * small]
     assert seen == expected, (
-        f"{len(new)} orders had been placed, and three pages of 8 had {span(seen)}, expected {span(expected)}"
+        f"{len(new)} orders had been placed, and three pages of {small} had {span(seen)}, expected {span(expected)}"
     )
 
 
 @pytest.mark.points(4)
 @pytest.mark.hint(PLACE)
-def test_cancelled_orders(lab):
+def test_cancelled_orders(lab, draw):
     """Cancelled orders do not shift the next page, even if the cursor names one"""
     lab.hint(
         "The order that the cursor names may be cancelled before the next page is read. "
         "So do not search the list for it: compare the IDs with `<`."
     )
     pages, unread = [], set()
-    for page in read_all(lab, 30):
+    # Each later page uses up two cancelled orders as well. The last one must still be partly full.
+    size, gap = draw.choice(n for n in SIZES if 8 < (250 - n) % (n + 2) < n), draw.integer(2, 7)
+    for page in read_all(lab, size):
         pages.append(page)
         ahead = [order for order in NEWEST_FIRST if page and order < page[-1]]
-        unread.update(ahead[:1] + ahead[5:6])
-        cancel(lab, *page[:1], *page[-1:], *ahead[:1], *ahead[5:6])
+        unread.update(ahead[:1] + ahead[gap : gap + 1])
+        cancel(lab, *page[:1], *page[-1:], *ahead[:1], *ahead[gap : gap + 1])
     seen = [order for page in pages for order in page]
     when = "after each page, its first and last orders were cancelled, along with two that were still to come"
     expect_once(seen, [order for order in NEWEST_FIRST if order not in unread], when)
@@ -112,7 +119,7 @@ def test_cancelled_orders(lab):
     stale = [order for order in seen if order in unread]
     assert not stale, f"{stale[0]} had been cancelled, but it still appeared on the next page: Anna packs it"
     lab.hint("Cancelled orders leave gaps in the IDs, so fill each page from ORDERS. The link needs the `limit` too.")
-    expect_full(pages, 30)
+    expect_full(pages, size)
     lab.hint(f"Even the whole previous page may have been cancelled. {PLACE}")
     newest, (page, link) = read(lab, f"{ORDERS}?limit=4")[0], read(lab, f"{ORDERS}?limit=2")
     cancel(lab, *page)
@@ -127,16 +134,16 @@ def test_cancelled_orders(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Allow only limits from 1 to 100, and keep the default: `Annotated[int, Query(ge=1, le=100)] = 20`.")
-def test_limits(lab):
+def test_limits(lab, draw):
     """No request returns more than 100 orders"""
-    for query, expected in (("", 20), ("?limit=1", 1), ("?limit=100", 100)):
+    for query, expected in (("", 20), *((f"?limit={limit}", limit) for limit in draw.integers(1, 100, count=3))):
         found = len(get(lab, ORDERS + query)["orders"])
         assert found == expected, f"GET /orders{query} returned {found} orders, expected {expected}"
-    for limit in (-1, -100, "ten", 2.5):
+    for limit in (-1, draw.integer(-999, -2), "ten", draw.integer(1, 99) + 0.5):
         rejected = lab.get(f"{ORDERS}?limit={limit}")
         assert rejected.status == 422, f"GET /orders?limit={limit} got {rejected.summary}, expected 422"
     # The text also allows the nearest sensible page size instead of an error.
-    for limit, sizes in ((0, (1, 20)), (101, (100,)), (100_000, (100,))):
+    for limit, sizes in ((0, (1, 20)), (101, (100,)), (draw.integer(102, 100_000), (100,))):
         response = lab.get(f"{ORDERS}?limit={limit}")
         found = len(response.json()["orders"]) if response.ok else None
         got = f"{response.status} with {found} orders" if response.ok else response.summary
@@ -154,13 +161,18 @@ def test_limits(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Return a link only if there are older orders. To find out, look for one more than fits on the page.")
-def test_the_end(lab):
+def test_the_end(lab, draw):
     """The last page has no link to a next one"""
-    pages = list(read_all(lab, 50))
-    assert len(pages) == 5, f"250 orders fill five pages of 50, and following `next` gave {len(pages)}, expected five"
+    size = draw.integer(41, 100)
+    full, spare = divmod(250, size)
+    cancel(lab, *NEWEST_FIRST[100 : 100 + spare])
+    pages = list(read_all(lab, size))
+    assert len(pages) == full, (
+        f"{250 - spare} orders fill {full} pages of {size}, and following `next` gave {len(pages)}, expected {full}"
+    )
     _, second = read(lab, f"{ORDERS}?limit=100")
     assert second, "the first page of 100 had no `next`, expected a link"
-    cancel(lab, *NEWEST_FIRST[100:-1])
+    cancel(lab, *NEWEST_FIRST[100 + spare : -1])
     when = "every order between the first 100 and o-1001 had been cancelled"
     assert read(lab, f"{ORDERS}?limit=100")[1], f"{when}, and the first page had no `next`, expected a link"
     page, link = read(lab, second)
@@ -181,14 +193,15 @@ def test_the_end(lab):
     "A client can send anything as a cursor. Either compare it as a string, or catch the error when you parse it "
     "and raise a 422."
 )
-def test_malformed_cursors(lab):
+def test_malformed_cursors(lab, draw):
     """A malformed cursor does not cause a 500"""
     _, link = read(lab, f"{ORDERS}?limit=5")
     assert link, "the first page of 5 had no `next`, expected a link"
     parts = urlsplit(link)
     # For opaque cursors: "teapot", "{}", "null" and a byte that is not UTF-8, in Base64.
     encoded = ("dGVhcG90", "e30=", "bnVsbA==", "_w==")
-    for cursor in ("teapot", "", "o-", "o-12.5", "%", "é", "1246", "o-abcd", "o-1-2", "o-0", "o-99999", *encoded):
+    drawn = (draw.word(), f"o-{draw.word()[:4]}", draw.id("o-"))
+    for cursor in (*drawn, "", "o-", "o-12.5", "%", "é", "1246", "o-1-2", "o-0", *encoded):
         query = urlencode([(name, value if name == "limit" else cursor) for name, value in parse_qsl(parts.query)])
         url = parts._replace(query=query).geturl()
         response = lab.get(url)
@@ -203,7 +216,7 @@ def read_all(lab, limit):
         yield page
         if url is None:
             return
-    raise AssertionError(f"250 orders were read with limit={limit}, and after 60 pages there was still a `next`")
+    raise AssertionError(f"the orders were read with limit={limit}, and after 60 pages there was still a `next`")
 
 
 def read(lab, url):
