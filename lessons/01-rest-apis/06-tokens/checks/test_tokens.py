@@ -9,7 +9,6 @@ import pytest
 
 HEALTH, ORDERS = "http://orders:8001/health", "http://orders:8001/orders"
 KEY = "dev-key-0a1b2c3d4e5f60718293a4b5c6d7"
-OTHER_KEY = "guessed-by-somebody-0a1b2c3d4e5f6071"
 LATER, EARLIER = 2_208_988_800, 1_764_547_200  # 2040, and a month before the lab's first day
 CUP = {"item": "cup", "address": "1 Long Road"}
 ENDPOINTS = (("GET", "/o-1", None), ("DELETE", "/o-1", None), ("POST", "", CUP), ("GET", "", None))
@@ -26,12 +25,12 @@ STAFF_TOO = "`GET /orders` must verify the token before it trusts the role. Get 
     'Read the customer from the token, and only from there: `jwt.decode(..., KEY, algorithms=["HS256"])` returns the '
     "claims, and `sub` is the customer. The key is in the environment variable TOKEN_KEY."
 )
-def test_own_orders(lab):
+def test_own_orders(lab, draw):
     """Customers with a token can place, view and cancel their orders"""
     for customer, own in (("mia", "o-1"), ("ben", "o-2")):
         shown = expect(lab, "GET", f"/{own}", customer, 200, f"{own} is theirs")
         assert shown.json().get("id") == own, f"{customer} asked for {own} and got {shown.summary}, expected {own}"
-    for customer in ("mia", "ben", "Zoë"):
+    for customer in ("mia", draw.word(), "Zoë"):
         order = expect(lab, "POST", "", customer, 201, "to order a cup", CUP).json()
         owner = order.get("customer")
         assert owner == customer, f"{customer} ordered a cup, and the order belongs to {owner!r}, expected {customer!r}"
@@ -54,14 +53,15 @@ def test_own_orders(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Compare the order's `customer` with the caller. Do it in `find_order`, which both endpoints use.")
-def test_other_orders(lab):
+def test_other_orders(lab, draw):
     """Nobody can view or cancel someone else's order"""
     hidden = {method: expect_hidden(lab, method, "o-1", "Ben", signed("ben")) for method in ("GET", "DELETE")}
     expect_hidden(lab, "GET", "o-2", "Mia", signed("mia"))
+    owner, stranger = draw.word(), draw.word()
     # An order that cannot be placed is reported by test_own_orders.
-    if (placed := ask(lab, "POST", "", signed("mia"), CUP)).ok:
+    if (placed := ask(lab, "POST", "", signed(owner), CUP)).ok:
         for method in ("GET", "DELETE"):
-            expect_hidden(lab, method, placed.json().get("id"), "Ben", signed("ben"))
+            expect_hidden(lab, method, placed.json().get("id"), f"a customer called {stranger}", signed(stranger))
     lab.hint("The order is gone, even though the response was an error. Check its owner before you change anything.")
     expect(lab, "GET", "/o-1", "mia", 200, "Ben's attempt to cancel it had been rejected")
     lab.hint("Anyone can send the X-Customer header. Read the name only from the token.")
@@ -127,9 +127,10 @@ def test_no_token(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(VERIFY)
-def test_wrong_tokens(lab):
+def test_wrong_tokens(lab, draw):
     """A forged, altered or expired token is rejected"""
-    staff = {"role": "staff"}
+    # The token's ID, `jti`, keeps a service from recognising the tokens below.
+    staff = {"role": "staff", "jti": draw.id()}
     header, _, signature = signed("ben").split(".")
     payload = signed("mia", **staff).split(".")[1]
     # A service that remembers part of a valid token would accept the forgeries below.
@@ -138,11 +139,11 @@ def test_wrong_tokens(lab):
         ask(lab, "GET", "", token)
     for what, token in (
         ("Ben's token, altered to say mia and staff,", f"{header}.{payload}.{signature}"),
-        ("a token signed with the wrong key", signed("mia", key=OTHER_KEY, **staff)),
+        ("a token signed with the wrong key", signed("mia", key=draw.id("guessed-by-somebody-0a1b2c3d4e5"), **staff)),
         ("an unsigned token", signed("mia", algorithm="none", **staff)),
         ("a token signed with HS512", signed("mia", algorithm="HS512", **staff)),
-        ("an expired token", signed("mia", exp=EARLIER, **staff)),
-        ("something that is not a token", "mia"),
+        ("an expired token", signed("mia", exp=EARLIER - draw.integer(0, 10**7), **staff)),
+        ("something that is not a token", draw.word()),
         ("three parts that are not a token", "a.b.c"),
     ):
         expect_rejected_everywhere(lab, what, token, VERIFY)
@@ -180,11 +181,12 @@ def test_wrong_tokens(lab):
 
 
 @pytest.mark.points(2)
-def test_required_claims(lab):
+def test_required_claims(lab, draw):
     """A token without `exp` or `sub` is rejected"""
     hint = '`jwt.decode` checks a claim only if it is there. Add `options={"require": ["exp", "sub"]}`.'
-    expect_rejected_everywhere(lab, "a token without `exp`", signed("mia", exp=None, role="staff"), hint)
-    expect_rejected_everywhere(lab, "a token without `sub`", signed(None, role="staff"), hint)
+    staff = {"role": "staff", "jti": draw.id()}
+    expect_rejected_everywhere(lab, "a token without `exp`", signed("mia", exp=None, **staff), hint)
+    expect_rejected_everywhere(lab, "a token without `sub`", signed(None, **staff), hint)
 
 
 @pytest.mark.points(2)
@@ -205,7 +207,7 @@ def test_key_from_environment(lab):
     'Write a dependency that raises a 403 unless the `role` claim is "staff", and add it to the endpoint with '
     '`@app.get("/orders", dependencies=[...])`.'
 )
-def test_staff(lab):
+def test_staff(lab, draw):
     """Only staff can list all orders"""
     listed = ask(lab, "GET", "", signed("sam", role="staff"))
     assert listed.status == 200, f"Sam is staff, and GET /orders with his token got {listed.summary}, expected 200"
@@ -223,8 +225,8 @@ def test_staff(lab):
     assert stranger.status == 401, f"GET /orders without a token got {stranger.summary}, expected 401"
     lab.hint('Only the role counts, and it must match exactly. Compare `token.get("role")` with "staff".')
     for name, role, status in (
-        ("anna", "staff", 200),
-        ("tom", "supplier", 403),
+        (draw.word(), "staff", 200),
+        (draw.word(), draw.word(), 403),
         ("tom", "customer", 403),
         ("tom", "former-staff", 403),
         ("tom", "staff-applicant", 403),
