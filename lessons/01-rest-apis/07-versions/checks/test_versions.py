@@ -20,9 +20,9 @@ NO_PHONE = "The old app sends only the item, and you cannot change that. Give it
 
 @pytest.mark.points(4)
 @pytest.mark.hint(OLD_FORMAT)
-def test_old_app(lab):
+def test_old_app(lab, draw):
     """The old app and the old endpoints work as before"""
-    for item, cents in CENTS.items():
+    for item, cents in draw.shuffled(CENTS.items()):
         order = place(lab, OLD, item)
         screen = lab.get(f"{OLD}/screens/{order}")
         if not screen.ok:
@@ -54,16 +54,17 @@ def test_old_app(lab):
         # An order that the old version cannot find is reported by test_one_shop.
         if screen.ok and "kettle" in screen.text:
             expect_screen(screen, OLD, order, "kettle", f"{order} was placed in version 2, and ")
-    expect_errors(lab, V1, {"item": "cup"})
+    expect_errors(lab, draw, V1, {"item": "cup"})
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint(NO_PHONE)
-def test_orders_without_a_phone(lab):
+def test_orders_without_a_phone(lab, draw):
     """The old app can order without a phone number, but the new app cannot"""
-    place(lab, OLD, "cup")
+    item = draw.choice(CENTS)
+    place(lab, OLD, item)
     lab.hint("The courier needs the number. Only the old app may leave it out: in version 2, `phone` stays required.")
-    for body in ({"item": "cup"}, {"item": "cup", "phone": None}, {"item": "cup", "phone": ["555-0100"]}):
+    for body in ({"item": item}, {"item": item, "phone": None}, {"item": item, "phone": ["555-0100"]}):
         rejected = lab.post(ORDERS + V2, json=body)
         assert rejected.status == 422, f"POST {V2} with {json.dumps(body)} got {rejected.summary}, expected 422"
 
@@ -72,9 +73,9 @@ def test_orders_without_a_phone(lab):
 @pytest.mark.hint(
     'The new app calls /v2/orders, and expects the new format: "price": {"amount": 4500, "currency": "EUR"}.'
 )
-def test_new_app(lab):
+def test_new_app(lab, draw):
     """The new app gets the new format"""
-    for item in CENTS:
+    for item in draw.shuffled(CENTS):
         order = place(lab, NEW, item)
         expect_screen(lab.get(f"{NEW}/screens/{order}"), NEW, order, item)
     for _ in range(2):
@@ -86,16 +87,18 @@ def test_new_app(lab):
     )
     lab.hint(moved)
     for item, cents in CENTS.items():
-        expect_round_trip(lab, V2, {"item": item, **PHONE}, {"amount": cents, "currency": "EUR"}, moved)
-    expect_errors(lab, V2, {"item": "cup", **PHONE})
+        body = {"item": item, "phone": f"555-0{draw.integer(100, 199)}"}
+        expect_round_trip(lab, V2, body, {"amount": cents, "currency": "EUR"}, moved)
+    expect_errors(lab, draw, V2, {"item": "cup", **PHONE})
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Both versions need the same orders, so make all four endpoints use `add_order` and `find_order`.")
-def test_one_shop(lab):
+def test_one_shop(lab, draw):
     """An order placed in one app appears in the other"""
     placed = []
-    for one, other, item in ((OLD, NEW, "kettle"), (NEW, OLD, "cup")) * 2:
+    for one, other in draw.shuffled(((OLD, NEW), (NEW, OLD)) * 2):
+        item = draw.choice(CENTS)
         order = place(lab, one, item)
         placed.append(order)
         screen = lab.get(f"{other}/screens/{order}")
@@ -109,8 +112,8 @@ def test_one_shop(lab):
 
     lab.hint("Each call to `add_order` places an order. Call it once, after all validation, and keep its result.")
     for path, body in (
-        (V1, {"item": "elephant"}),
-        (V2, {"item": "elephant", **PHONE}),
+        (V1, {"item": draw.word()}),
+        (V2, {"item": draw.word(), **PHONE}),
         (V2, {"item": "cup"}),
         (V2, {"item": "cup", "phone": None}),
         (V2, {"item": "cup", "phone": ""}),
@@ -198,17 +201,18 @@ def contains(found, expected):
     return isinstance(found, dict) and all(contains(found.get(key), value) for key, value in expected.items())
 
 
-def expect_errors(lab, path, valid):
+def expect_errors(lab, draw, path, valid):
     lab.hint("Use `find_order` in both versions. It raises a 404 if there is no such order.")
-    for order in ("o-999", "o-0", "teapot"):
+    for order in (draw.id("o-"), "o-0", "teapot"):
         unknown = lab.get(f"{ORDERS}{path}/{order}")
         assert unknown.status == 404, (
             f"there is no order {order}, and GET {path}/{order} got {unknown.summary}, expected 404"
         )
     lab.hint("Call `add_order` first in both versions. It raises a 422 if the shop does not sell the item.")
-    rejected = lab.post(ORDERS + path, json=valid | {"item": "elephant"})
+    item = draw.word()
+    rejected = lab.post(ORDERS + path, json=valid | {"item": item})
     assert rejected.status == 422, (
-        f"the shop does not sell elephants, and POST {path} for one got {rejected.summary}, expected 422"
+        f"the shop does not sell {item!r}, and POST {path} for it got {rejected.summary}, expected 422"
     )
     lab.hint("Give the request a model with a required `item: str`. FastAPI then returns 422 for an invalid body.")
     for bad in lab.bad_inputs(valid):
