@@ -13,20 +13,6 @@ SENCHA = {"id": "p-2", "name": "sencha", "category": "tea", "price": 9, "descrip
 CUP = {"id": "p-3", "name": "cup", "category": "teaware", "price": 12, "description": None}
 GIVEN = [TEAPOT, SENCHA, CUP]
 ASSAM = {"name": "assam", "category": "tea", "price": 8, "description": "Black tea, 100 g", "purchase_price": 3}
-INVALID = (
-    *({field: None} for field in REQUIRED),
-    {"name": ""},
-    {"name": 7},
-    {"category": ""},
-    {"category": ["tea"]},
-    {"price": 0},
-    {"price": 49.5},
-    {"price": "cheap"},
-    {"purchase_price": 0},
-    {"purchase_price": 1.5},
-    {"description": 7},
-)
-UNDECLARED = ({"id": "p-2"}, {"id": "p-77"}, {"prize": 50})
 # A product that is sold at a loss may count as invalid, or as a conflict.
 LOSS = (422, 409)
 
@@ -45,23 +31,23 @@ COPY_FIRST = (
 
 @pytest.mark.points(2)
 @pytest.mark.hint('Return `{"products": [...]}` for the collection, and the product itself for `/products/{product_id}`.')
-def test_read(lab):
+def test_read(lab, draw):
     """GET returns all products, one product, or a 404"""
     for when in ("nothing had been changed", "every product had been read once"):
         expect_catalogue(lab, GIVEN, when)
     lab.hint("Raise an `HTTPException` with 404 if the ID is not in PRODUCTS. A dependency can do that for every endpoint.")
-    for unknown in ("p-99", "p-11", "teapot"):
+    for unknown in (draw.id("p-"), "p-11", "teapot"):
         send(lab, "GET", f"/products/{unknown}", expect=404, when=f"there is no product {unknown}")
 
 
 @pytest.mark.points(1)
 @pytest.mark.hint("Add the parameter `category: str | None = None`. Compare whole categories with `==`: teaware is not tea.")
-def test_filter(lab):
+def test_filter(lab, draw):
     """The list can be filtered by category"""
     expect_list(lab, [TEAPOT, CUP], category="teaware")
     expect_list(lab, [SENCHA], category="tea")
     lab.hint("The collection exists even if nothing in it matches. Return 200 and an empty list.")
-    expect_list(lab, [], category="coffee")
+    expect_list(lab, [], category=draw.word())
     lab.hint("Build a new list for the response, and leave PRODUCTS as it is.")
     expect_list(lab, GIVEN, "the list had been filtered")
 
@@ -81,13 +67,16 @@ def test_reading_hides_the_purchase_price(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Store the new product in PRODUCTS under a new ID, and return it. Set `status_code=201` in the decorator.")
-def test_create(lab):
+def test_create(lab, draw):
     """POST creates a product, and says where it is"""
     products = list(GIVEN)
-    cheapest = {"name": "x", "category": "gifts & more", "price": 1, "purchase_price": 1}
+    cheapest = {"name": "x", "category": f"{draw.word()} & more", "price": 1, "purchase_price": 1}
     dearest = {"name": "Gyokuro Nº 1", "category": "Rare tea", "price": 120_000, "purchase_price": 99_000}
     locations = []
-    for new in (ASSAM, ASSAM, cheapest, dearest, *[ASSAM | {"description": None}] * 3):
+    cost = draw.integer(2, 500)
+    at_cost = {"name": draw.word(), "category": draw.word(), "price": cost, "purchase_price": cost, "description": None}
+    at_a_profit = at_cost | {"price": cost + draw.integer(1, 500), "description": draw.name()}
+    for new in (ASSAM, ASSAM, cheapest, dearest, at_cost, at_cost, at_a_profit):
         product, response = create(lab, new, taken=products)
         products.append(product)
         locations.append((product["id"], response))
@@ -103,7 +92,7 @@ def test_create(lab):
 
 
 @pytest.mark.points(2)
-def test_invalid_products(lab):
+def test_invalid_products(lab, draw):
     """POST rejects an invalid product, and stores nothing"""
 
     def reject(body, hint, statuses=422):
@@ -112,28 +101,33 @@ def test_invalid_products(lab):
         lab.hint("A rejected product must leave no trace. Store it only after every test has passed.")
         expect_list(lab, GIVEN, f"a POST with {json.dumps(body)} had been rejected")
 
-    for wrong in UNDECLARED:
+    for wrong in undeclared(draw):
         reject(ASSAM | wrong, FORBID)
     for field in REQUIRED:
         reject({key: value for key, value in ASSAM.items() if key != field}, f"`{field}` is required, so it must not have a default.")
-    for wrong in INVALID:
+    for wrong in invalid(draw):
         reject(ASSAM | wrong, f"Compare `{next(iter(wrong))}` in your input model with its rule in the brief.")
-    reject(ASSAM | {"price": 2}, f"{NO_LOSS} Compare them before you store the product.", LOSS)
+    cost = draw.integer(4, 500)
+    for price in draw.integers(1, cost - 1, count=3):
+        at_a_loss = ASSAM | {"price": price, "purchase_price": cost}
+        reject(at_a_loss, f"{NO_LOSS} Compare them before you store the product.", LOSS)
     lab.hint("Let a Pydantic model validate the body. The traceback is in the logs.")
     lab.assert_no_500("POST", f"{SHOP}/products", ASSAM)
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Remove the product from PRODUCTS, and return nothing. Set `status_code=204` in the decorator.")
-def test_delete(lab):
+def test_delete(lab, draw):
     """DELETE removes a product, and its ID is never reused"""
-    send(lab, "DELETE", "/products/p-1", expect=204)
-    when = "p-1 had been deleted"
-    send(lab, "GET", "/products/p-1", expect=404, when=when)
-    expect_catalogue(lab, [SENCHA, CUP], when)
-    expect_list(lab, [CUP], when, category="teaware")
+    deleted, kept = draw.shuffled([TEAPOT, CUP])
+    rest = [product for product in GIVEN if product != deleted]
+    send(lab, "DELETE", f"/products/{deleted['id']}", expect=204)
+    when = f"{deleted['id']} had been deleted"
+    send(lab, "GET", f"/products/{deleted['id']}", expect=404, when=when)
+    expect_catalogue(lab, rest, when)
+    expect_list(lab, [kept], when, category="teaware")
     lab.hint("The product may be gone already. Return 404 or 204 in that case.")
-    for gone in ("p-1", "p-99"):
+    for gone in (deleted["id"], draw.id("p-")):
         send(lab, "DELETE", f"/products/{gone}", expect=(404, 204), when=f"there was no product {gone}")
     taken = list(GIVEN)
     for _ in range(2):
@@ -141,23 +135,23 @@ def test_delete(lab):
         taken.append(product)
         send(lab, "DELETE", f"/products/{product['id']}", expect=204)
     lab.hint("An empty collection still exists. Return 200 and an empty list.")
-    for product in (SENCHA, CUP):
+    for product in rest:
         send(lab, "DELETE", f"/products/{product['id']}", expect=204)
     expect_list(lab, [], "every product had been deleted")
 
 
 @pytest.mark.points(3)
-def test_patch(lab):
+def test_patch(lab, draw):
     """PATCH changes exactly the fields that are sent"""
-    teapot = TEAPOT
+    teapot, category, unknown = TEAPOT, draw.word(), draw.id("p-")
     for changes in (
-        {"price": 49},
+        {"price": draw.integer(46, 99)},
         {},
-        {"name": "tetsubin"},
-        {"category": "kettles"},
-        {"purchase_price": 25},
+        {"name": draw.word()},
+        {"category": category},
+        {"purchase_price": draw.integer(24, 45)},
         {"description": None},
-        {"description": "Enamelled", "price": 52},
+        {"description": draw.name(), "price": draw.integer(100, 500)},
         {"description": ""},
     ):
         if changes.get("description", "unchanged") in (None, ""):
@@ -175,14 +169,14 @@ def test_patch(lab):
         expect_product(send(lab, "PATCH", "/products/p-1", changes).json(), teapot, what)
         lab.hint(STORE)
         expect_catalogue(lab, [teapot, SENCHA, CUP], f"{what} had succeeded")
-    expect_list(lab, [teapot], "p-1 had moved to another category", category="kettles")
+    expect_list(lab, [teapot], "p-1 had moved to another category", category=category)
     lab.hint("Only an existing product can be changed. Use the same dependency as for GET.")
-    send(lab, "PATCH", "/products/p-99", {"price": 49}, expect=404, when="there is no product p-99")
-    expect_list(lab, [teapot, SENCHA, CUP], "a PATCH for p-99 had been rejected")
+    send(lab, "PATCH", f"/products/{unknown}", {"price": 49}, expect=404, when=f"there is no product {unknown}")
+    expect_list(lab, [teapot, SENCHA, CUP], f"a PATCH for {unknown} had been rejected")
 
 
 @pytest.mark.points(3)
-def test_invalid_patches(lab):
+def test_invalid_patches(lab, draw):
     """An invalid PATCH is rejected, and changes nothing"""
     teapot = TEAPOT
 
@@ -201,9 +195,9 @@ def test_invalid_patches(lab):
         return changed
 
     # Each invalid change comes with a valid one, which must not be applied either.
-    for wrong in UNDECLARED:
+    for wrong in undeclared(draw):
         reject({"name": "tetsubin"} | wrong, FORBID)
-    for wrong in INVALID:
+    for wrong in invalid(draw):
         valid = {"name": "tetsubin"} if "description" in wrong else {"description": "On offer"}
         reject(
             valid | wrong,
@@ -220,19 +214,25 @@ def test_invalid_patches(lab):
     when = "the purchase price of p-1 had been changed to 6"
     reject({"price": 5}, stored, LOSS, when)
     teapot = accept({"price": 6}, stored, when)
-    path = f"/products/{create(lab, ASSAM)[0]['id']}"
+    cost = draw.integer(10, 500)
+    added, _ = create(lab, ASSAM | {"price": cost + draw.integer(1, 50), "purchase_price": cost})
+    path = f"/products/{added['id']}"
     lab.hint(stored)
-    when = "a product had been added with a purchase price of 3"
-    send(lab, "PATCH", path, {"price": 2}, expect=LOSS, when=when, on_500=stored)
-    send(lab, "PATCH", path, {"price": 3}, when=when, on_500=stored)
+    when = f"a product had been added with a purchase price of {cost}"
+    send(lab, "PATCH", path, {"price": cost - 1}, expect=LOSS, when=when, on_500=stored)
+    send(lab, "PATCH", path, {"price": cost}, when=when, on_500=stored)
+    lab.hint(compare)
+    prices = {"price": cost, "purchase_price": cost}
+    patches = [("PATCH", SHOP + path, {field: n}) for field in prices for n in draw.integers(1, 2 * cost, count=3)]
+    lab.compare(reprice, prices, draw.sequence(patches))
     lab.hint("Let a Pydantic model validate the body. The traceback is in the logs.")
     lab.assert_no_500("PATCH", SHOP + path, ASSAM)
 
 
 @pytest.mark.points(2)
-def test_writing_hides_the_purchase_price(lab):
+def test_writing_hides_the_purchase_price(lab, draw):
     """No response to a POST or PATCH contains the purchase price, not even an error"""
-    secret = 731953
+    secret = draw.integer(100_001, 799_999)
     new = ASSAM | {"price": 900_000, "purchase_price": secret}
     product, response = create(lab, new)
     path = f"/products/{product['id']}"
@@ -324,6 +324,38 @@ def test_openapi(lab):
             assert "404" not in responses, (
                 f"/openapi.json gives {name} the statuses {', '.join(responses)}, expected no 404, because the collection always exists"
             )
+
+
+def invalid(draw):
+    """Returns fields that each break a rule of the brief."""
+    return (
+        *({field: None} for field in REQUIRED),
+        {"name": ""},
+        {"name": draw.integer(1, 99)},
+        {"category": ""},
+        {"category": [draw.word()]},
+        {"price": 0},
+        {"price": draw.integer(46, 99) + 0.5},
+        {"price": draw.word()},
+        {"purchase_price": 0},
+        {"purchase_price": draw.integer(-99, -1)},
+        {"purchase_price": 1.5},
+        {"description": draw.integer(1, 99)},
+    )
+
+
+def undeclared(draw):
+    return {"id": "p-2"}, {"id": draw.id("p-")}, {"prize": 50}, {draw.word(): 50}
+
+
+def reprice(prices, request):
+    """A model of a PATCH that changes a product's price or purchase price."""
+    reason = f"a product had a price of {prices['price']} and a purchase price of {prices['purchase_price']}"
+    merged = prices | request.json
+    if merged["price"] < merged["purchase_price"]:
+        return set(LOSS), reason
+    prices.update(merged)
+    return 200, {"price": merged["price"]}, reason
 
 
 def send(lab, method, path, body=None, expect=200, when="", on_500=None, on_422=None):
