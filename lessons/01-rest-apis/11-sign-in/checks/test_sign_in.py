@@ -34,13 +34,15 @@ LIFETIME = 900
 
 
 @pytest.mark.points(3)
-def test_sign_up(lab):
+@pytest.mark.races(schedules=1)
+def test_sign_up(lab, draw):
     """Sign-up accepts valid accounts, and rejects the rest"""
     before = backup(lab)
+    lengths, word = (14, 129, draw.integer(2, 13), draw.integer(130, 500)), draw.word()
+    names = (word[:2], word.ljust(21, "0"), draw.name(), f"{word} ", f"{word}\n", f"{word}{draw.choice('/.-_@')}1")
     for what, body in (
-        ("a password of 14 characters", account("ben", "x" * 14)),
-        ("a password of 129 characters", account("ben", "x" * 129)),
-        *((f"the username {name!r}", account(name)) for name in ("be", "b" * 21, "Mia", "mia ", "mia\n", "b/n")),
+        *((f"a password of {length} characters", account("ben", "x" * length)) for length in lengths),
+        *((f"the username {name!r}", account(name)) for name in names),
         ("no password", {"username": "ben"}),
         ("no username", {"password": PASSWORDS["ben"]}),
     ):
@@ -56,20 +58,26 @@ def test_sign_up(lab):
     lab.assert_no_500("POST", ACCOUNTS, account("ben"))
     assert backup(lab) == before, "only invalid sign-ups were sent, and the backup has changed, expected no change"
 
-    for name, password in (("ben", "fifteen letters"), ("ben2".ljust(20, "0"), ODD_PASSWORD)):
+    longest = draw.word().ljust(20, "0")
+    for name, password in (("ben", "fifteen letters"), (longest, ODD_PASSWORD)):
         response = sign_up(lab, name, password)
         if fields(response).get("username") != name:
             lab.hint("Return the new account's `username`, and neither its password nor its hash.")
             raise AssertionError(f"POST /accounts got {response.summary}, expected {{'username': '{name}'}} in it")
 
-    lab.hint("Raise a 409 if the name is in `ACCOUNTS`, before you store anything.")
+    lab.hint("Raise a 409 if the name is in `ACCOUNTS`, and leave that account as it is.")
     before = backup(lab)
-    for name in ("sam", "ben"):
+    for name in ("sam", longest):
         response = lab.post(ACCOUNTS, json=account(name, "this account is mine now"))
         assert response.status == 409, (
             f"POST /accounts for the taken name {name} got {response.summary}, expected 409"
         )
         assert backup(lab) == before, f"a second sign-up as {name} got 409 but changed the backup, expected no change"
+
+    lab.hint("Sign-ups overlap in threads. Hash first, then claim the name in one step, with `ACCOUNTS.setdefault`.")
+    name = draw.word()
+    statuses = sorted(response.status for response in lab.burst(ACCOUNTS, times=2, method="POST", json=account(name)))
+    assert statuses == [201, 409], f"two people signed up as {name} at once and got {statuses}, expected 201 and 409"
 
     lab.hint('The scopes of a new account come from `CUSTOMER_SCOPES`, never from the request. Use `extra="forbid"`.')
     for name, extra in (("anna", {"scopes": [READ_ALL]}), ("tom", {"scope": READ_ALL})):
@@ -115,12 +123,13 @@ def test_hashes(lab):
 
 
 @pytest.mark.points(3)
-def test_sign_in(lab):
+def test_sign_in(lab, draw):
     """The right password gets a token that works for 15 minutes"""
     token_for(lab, "mia")
-    sign_up(lab, "ben", ODD_PASSWORD)
-    for name, password in (("sam", PASSWORDS["sam"]), ("ben", ODD_PASSWORD)):
-        lab.sleep(60)
+    newcomer, chosen = draw.word(), ODD_PASSWORD.replace("xxxxxx", draw.word(), 1)
+    sign_up(lab, newcomer, chosen)
+    for name, password in (("sam", PASSWORDS["sam"]), (newcomer, chosen)):
+        lab.sleep(draw.integer(30, 90))
         response, claims = token_for(lab, name, password)
         lab.hint("The `sub` claim is the username. Anyone can read a JWT, so keep the password and its hash out of it.")
         what = f"{name} signed in, and the token's claims are {json.dumps(claims)}"
@@ -154,13 +163,14 @@ def test_sign_in(lab):
 
 
 @pytest.mark.points(3)
-def test_failed_sign_in(lab):
+def test_failed_sign_in(lab, draw):
     """A wrong password and an unknown name get the same error"""
     sign_up(lab, "ben", ODD_PASSWORD)
     # A service that remembers a successful sign-in would accept the attempts below.
     token_for(lab, "mia")
-    wrong = rejected(lab, "as mia with a wrong password", "mia", "milk goes in first")
-    unknown = rejected(lab, "with the unknown name tom", "tom", "milk goes in first")
+    stranger, guess = draw.word(), f"{draw.word()} goes in last"
+    wrong = rejected(lab, f"as mia with the wrong password {guess!r}", "mia", guess)
+    unknown = rejected(lab, f"with the unknown name {stranger}", stranger, guess)
     lab.hint("Raise one and the same error in both cases, and leave the name out of its message.")
     assert (wrong.status, wrong.text) == (unknown.status, unknown.text), (
         f"a wrong password got {wrong.summary}, but an unknown name got {unknown.summary}, expected the same"
@@ -177,12 +187,12 @@ def test_failed_sign_in(lab):
     assert short.text == wrong.text, f"a short, wrong password got {short.summary}, expected {wrong.summary}"
 
     rejected(lab, "as sam with Mia's password", "sam", PASSWORDS["mia"])
-    rejected(lab, "as tom with Mia's password", "tom", PASSWORDS["mia"])
+    rejected(lab, f"as {stranger} with Mia's password", stranger, PASSWORDS["mia"])
     lab.hint("The dummy hash is only there to take time. If there is no account, raise the 401 even after a match.")
     for password in DUMMY_PASSWORDS:
-        response = sign_in(lab, "tom", password)
+        response = sign_in(lab, stranger, password)
         assert (response.status, response.text) == (wrong.status, wrong.text), (
-            f"POST /token with the unknown name tom and the password {password!r} got {response.summary}, "
+            f"POST /token with the unknown name {stranger} and the password {password!r} got {response.summary}, "
             f"expected {wrong.summary}"
         )
     if stored := ARGON2ID.search(backup(lab)):
@@ -203,25 +213,27 @@ def test_failed_sign_in(lab):
 
 
 @pytest.mark.points(3)
-def test_granted_scopes(lab):
+def test_granted_scopes(lab, draw):
     """A token has only scopes that were requested and that the account has"""
-    sign_up(lab, "ben", PASSWORDS["ben"])
+    newcomer = draw.word()
+    passwords = PASSWORDS | {newcomer: PASSWORDS["ben"]}
+    sign_up(lab, newcomer, passwords[newcomer])
     customer = {READ, WRITE}
     for name, allowed, wanted in (
         ("mia", customer, ""),
         ("mia", customer, READ),
         ("mia", customer, f"{READ} {READ_ALL}"),
-        ("ben", customer, READ_ALL),
-        ("ben", customer, f"orders {WRITE} teapots:free"),
+        (newcomer, customer, READ_ALL),
+        (newcomer, customer, " ".join(draw.shuffled(["orders", draw.choice(customer), f"{draw.word()}:free"]))),
         ("sam", customer | {READ_ALL}, READ_ALL),
         ("sam", customer | {READ_ALL}, f"{WRITE} {READ}"),
         # The requests above must not have changed the accounts.
         ("sam", customer | {READ_ALL}, ""),
         ("mia", customer, ""),
-        ("ben", customer, ""),
+        (newcomer, customer, ""),
     ):
         asked = set(wanted.split())
-        response = sign_in(lab, name, scope=wanted)
+        response = sign_in(lab, name, passwords[name], scope=wanted)
         if response.status == 400 and asked - allowed and "access_token" not in response.text:
             continue
         what = f"{name} signed in and asked for {listed(asked)}"
@@ -247,11 +259,11 @@ def test_granted_scopes(lab):
 
 
 @pytest.mark.points(3)
-def test_required_scopes(lab):
+def test_required_scopes(lab, draw):
     """Each endpoint requires its scope: 403 without it, and 401 without a valid token"""
     before = backup(lab)
     for method, path, needed, _ in ENDPOINTS:
-        for scope in ("", *sorted({READ, WRITE, READ_ALL} - {needed}), f"{needed}-nothing", None):
+        for scope in ("", *sorted({READ, WRITE, READ_ALL} - {needed}), f"{needed}-{draw.word()}", None):
             response = ask(lab, method, path, signed("mia", scope=scope))
             if response.status == 401:
                 lab.hint("The token is valid, so return 403. A 401 would make the client sign in again, in vain.")
@@ -279,7 +291,8 @@ def test_required_scopes(lab):
         f"GET /orders with the role staff and only {READ} got {response.summary}, expected 403"
     )
     lab.hint("Require only the scope in the table, whatever else the token has. Remove `require_staff` as well.")
-    for method, path, scope, status in (("GET", "/orders/o-1", f"teas:read {READ} {WRITE}", 200), *ENDPOINTS):
+    several = " ".join(draw.shuffled([f"{draw.word()}:read", READ, WRITE]))
+    for method, path, scope, status in (("GET", "/orders/o-1", several, 200), *ENDPOINTS):
         response = ask(lab, method, path, signed("mia", scope=scope))
         assert response.status == status, (
             f"{method} {path} with the scope {scope!r} got {response.summary}, expected {status}"
@@ -287,7 +300,7 @@ def test_required_scopes(lab):
 
 
 @pytest.mark.points(2)
-def test_cors(lab):
+def test_cors(lab, draw):
     """A browser lets the shop's page call the API, and no other page"""
     for method, path, _, _ in (*ENDPOINTS, ("POST", "/accounts", None, None)):
         needed = ["authorization", "content-type"] if method == "POST" else ["authorization"]
@@ -320,7 +333,8 @@ def test_cors(lab):
             f"GET {path} from the shop's page got {response.summary}, expected Access-Control-Allow-Origin: {SHOP}"
         )
     lab.hint("Allow exactly one origin, in a list: `allow_origins=[settings.SHOP_ORIGIN]`.")
-    for origin in ("https://other.example", f"{SHOP}.other.example", "http://shop.example", SHOP[:-1], "null"):
+    other = f"{draw.word()}.example"
+    for origin in (f"https://{other}", f"{SHOP}.{other}", "http://shop.example", SHOP[:-1], "null"):
         for what, response in (
             ("a preflight", preflight(lab, origin, "GET", "/orders/o-1", ["authorization"])),
             ("GET /orders/o-1", ask(lab, "GET", "/orders/o-1", token, {"Origin": origin})),

@@ -1,3 +1,3 @@
 # Signing up with a name that is taken replaces its password.
 fails: [test_sign_up]
-hint: "before you store anything"
+hint: "leave that account as it is"

@@ -57,14 +57,16 @@ class Token(BaseModel):
     scope: str
 
 
+# Hashing is slow, so both endpoints are plain functions, which run in threads.
 @router.post("/accounts", status_code=201)
-async def sign_up(new: NewAccount) -> Account:
-    if new.username in ACCOUNTS:
-        raise HTTPException(409, f"the name {new.username} is taken")
-    ACCOUNTS[new.username] = {
+def sign_up(new: NewAccount) -> Account:
+    account = {
         "password_hash": hasher.hash(new.password),
         "scopes": CUSTOMER_SCOPES,
     }
+    # Two sign-ups can overlap, so claim the name in one step.
+    if ACCOUNTS.setdefault(new.username, account) is not account:
+        raise HTTPException(409, f"the name {new.username} is taken")
     return Account(username=new.username)
 
 
@@ -87,7 +89,7 @@ def grant(wanted: list[str], allowed: list[str]) -> list[str]:
 
 
 @router.post("/token")
-async def sign_in(
+def sign_in(
     form: Annotated[OAuth2PasswordRequestForm, Depends()], response: Response
 ) -> Token:
     account = authenticate(form.username, form.password)
