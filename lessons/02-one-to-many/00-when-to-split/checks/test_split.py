@@ -30,33 +30,34 @@ SEQUENCE = "Copying rows does not advance the sequence. Set it to the highest ID
 
 
 @pytest.mark.points(4)
-def test_same_api(lab):
+def test_same_api(lab, draw):
     """The new service has the same API as the module"""
     need(lab, "reviews")
-    expect_api(lab, REVIEWS)
+    expect_api(lab, REVIEWS, draw.word(), draw.name(), [draw.integer(3, 5) for _ in range(9)])
 
 
 @pytest.mark.points(2)
-def test_stores_reviews(lab):
+def test_stores_reviews(lab, draw):
     """The new service confirms only what it has stored"""
     need(lab, "reviews")
-    kept, deleted = post(lab, REVIEWS, NEW), post(lab, REVIEWS, NEW)
+    item = draw.word()
+    kept, deleted = (post(lab, REVIEWS, {"item": item, "stars": draw.integer(1, 5), "text": draw.name()}) for _ in range(2))
     delete(lab, REVIEWS, deleted)
     lab.hint("A restart wipes the service's memory. Keep the reviews in the database at REVIEWS_DB.")
     restart(lab, "reviews")
-    expect(lab.get(f"{REVIEWS}/reviews?item=tray"), 200, {"reviews": [kept]}, "reviews had restarted, and ")
+    expect(lab.get(f"{REVIEWS}/reviews?item={item}"), 200, {"reviews": [kept]}, "reviews had restarted, and ")
 
     one = f"/reviews/{kept['id']}"
     lab.hint("If the database fails, so must the request. Commit inside the endpoint, and do not swallow the error.")
     with lab.fault("down", from_="reviews", to="db"):
-        for method, path in [("POST", "/reviews"), *every_route(one, "tray")]:
+        for method, path in [("POST", "/reviews"), *every_route(one, item)]:
             response = lab.request(method, REVIEWS + path, json=NEW if method == "POST" else None)
             assert response.is_server_error, (
                 f"the database was unreachable, and {named(response)} got {response.summary}, expected a 5xx"
             )
     lab.hint("Open a new session for each request, so that one failure does not break the requests that follow.")
     lab.get(REVIEWS + one)  # The pool may still hold a dead connection.
-    expect(lab.get(f"{REVIEWS}/reviews?item=tray"), 200, {"reviews": [kept]}, "the database had recovered, and ")
+    expect(lab.get(f"{REVIEWS}/reviews?item={item}"), 200, {"reviews": [kept]}, "the database had recovered, and ")
     lab.hint("An exception's text belongs in the log. Do not put it into the response.")
     lab.assert_no_leak("psycopg", "Connection refused")
 
@@ -124,11 +125,11 @@ def test_callers_notice_nothing(lab):
     if lab.get(f"{REVIEWS}/reviews/1").status == 404:
         lab.hint(COPY)
     expect_old_reviews(lab, FACADE)
-    expect_api(lab, FACADE)
+    expect_api(lab, FACADE, "tray", "Holds six cups", [4] * 9)
 
 
 @pytest.mark.points(4)
-def test_independent(lab):
+def test_independent(lab, draw):
     """Reviews work while the monolith is down, and the other way round"""
     need(lab, "reviews")
     lab.crash("shop")
@@ -136,8 +137,8 @@ def test_independent(lab):
     lab.hint("reviews must start without the monolith. Do not call it, and do not wait for it.")
     restart(lab, "reviews")
     lab.hint(ROUTES)
-    review = post(lab, FACADE, NEW, when)
-    for method, path in every_route(f"/reviews/{review['id']}", "tray"):
+    review = post(lab, FACADE, {**NEW, "item": draw.word()}, when)
+    for method, path in every_route(f"/reviews/{review['id']}", review["item"]):
         expect(lab.request(method, FACADE + path), 204 if method == "DELETE" else 200, when=when)
 
     lab.crash("reviews")
@@ -164,16 +165,18 @@ def test_one_owner(lab):
         assert not others, f"{service} connected to the database {others[0]}, expected it to use only its own"
 
 
-def expect_api(lab, base):
+def expect_api(lab, base, item, text, stars):
     lab.hint("Compare your endpoints with those in shop/reviews.py. If there is a traceback, it is in the logs.")
-    expect(lab.get(f"{base}/reviews?item=tray"), 200, {"reviews": []})
+    expect(lab.get(f"{base}/reviews?item={item}"), 200, {"reviews": []})
     lab.hint("An item without reviews has a `count` of 0 and an `average` of `None`. Do not divide by zero.")
-    expect(lab.get(f"{base}/products/tray/rating"), 200, {"item": "tray", "count": 0, "average": None})
+    expect(lab.get(f"{base}/products/{item}/rating"), 200, {"item": item, "count": 0, "average": None})
 
     lab.hint("Store the review, commit, and return all four fields with 201. `text` is optional, and empty by default.")
-    bodies = [{"item": "tray", "stars": 1}, {**NEW, "stars": 5, "text": "é'" * 250}, *[NEW] * 19]
+    bodies = [{"item": item, "stars": 1}, {"item": item, "stars": 5, "text": "é'" * 250}]
+    # The newest 20 have an even sum, so their average is never halfway between two tenths.
+    bodies += [{"item": item, "stars": number, "text": text} for number in [3, *stars, *stars]]
     posted = [post(lab, base, body) for body in bodies]
-    post(lab, base, {**NEW, "item": "Anna's tray"})
+    post(lab, base, {**NEW, "item": f"Anna's {item}"})
     first = f"{base}/reviews/{posted[0]['id']}"
     expect(lab.get(first), 200, posted[0])
 
@@ -194,11 +197,11 @@ def expect_api(lab, base):
         )
 
     lab.hint("List only this item's reviews, with the highest ID first, and at most 20 of them.")
-    listed = lab.get(f"{base}/reviews?item=tray")
-    expect(listed, 200, {"reviews": posted[:0:-1]}, "21 reviews of the tray had been posted, and ")
+    listed = lab.get(f"{base}/reviews?item={item}")
+    expect(listed, 200, {"reviews": posted[:0:-1]}, f"21 reviews of the {item} had been posted, and ")
     lab.hint("The rating covers all of the item's reviews, not just the newest 20. Round it to one decimal place.")
-    rated = lab.get(f"{base}/products/tray/rating")
-    expect(rated, 200, rating("tray", posted), "21 reviews of the tray had been posted, and ")
+    rated = lab.get(f"{base}/products/{item}/rating")
+    expect(rated, 200, rating(item, posted), f"21 reviews of the {item} had been posted, and ")
 
     delete(lab, base, posted[0])
     lab.hint("Commit after deleting a review. If there is no such review, raise a 404.")
@@ -206,7 +209,7 @@ def expect_api(lab, base):
         response = lab.request(method, first)
         expect(response, 404, when="the review had been deleted, and ")
         assert detail(response), f"{named(response)} got {response.summary}, expected a `detail` string"
-    expect(lab.get(f"{base}/products/tray/rating"), 200, rating("tray", posted[1:]), "a review had been deleted, and ")
+    expect(lab.get(f"{base}/products/{item}/rating"), 200, rating(item, posted[1:]), "a review had been deleted, and ")
 
 
 def expect_old_reviews(lab, base):

@@ -1,7 +1,8 @@
 """The reviews service."""
 
+import asyncio
 import os
-from collections.abc import Iterator
+from collections.abc import AsyncIterator, Iterator
 from typing import Annotated
 
 from fastapi import Depends, FastAPI, HTTPException, Request
@@ -12,6 +13,8 @@ from sqlmodel import Field, Session, SQLModel, col, create_engine, select
 
 app = FastAPI(title="reviews")
 engine = create_engine(os.environ["REVIEWS_DB"])
+# By default, the engine's pool has at most 15 connections.
+turns = asyncio.Semaphore(15)
 
 
 class Review(SQLModel, table=True):
@@ -37,7 +40,16 @@ async def explain(
     return JSONResponse({"detail": "; ".join(wrong)}, status_code=422)
 
 
-def get_session() -> Iterator[Session]:
+async def take_turn() -> AsyncIterator[None]:
+    """Wait for a connection here, where waiting occupies no thread."""
+    async with turns:
+        yield
+
+
+Turn = Annotated[None, Depends(take_turn)]
+
+
+def get_session(_turn: Turn) -> Iterator[Session]:
     with Session(engine, expire_on_commit=False) as session:
         yield session
 
