@@ -6,6 +6,7 @@ import pytest
 
 PRODUCTS = "http://orders:8001/products"
 STOCKS_ERROR = "shelf scanner 7 is jammed"
+RARE_STATUSES = ((301, 302, 303, 307, 308), (402, 405, 406, *range(409, 418)), (501, *range(505, 509)))
 TRANSLATE = (
     "If stock returns an error or does not respond, return a 503. `response.raise_for_status()` raises an "
     "HTTPStatusError, and `httpx2.HTTPError` covers that as well as every network failure."
@@ -27,7 +28,7 @@ NO_GUESS = (
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Ask stock on every request, because other customers are buying too. One unit is enough.")
-def test_products(lab):
+def test_products(lab, draw):
     """Customers see what is available right now"""
     for item, available in (("teapot", True), ("cup", True), ("kettle", False)):
         expect_available(lab, item, available, "")
@@ -36,6 +37,10 @@ def test_products(lab):
         expect_available(lab, "teapot", left > 0, f"stock reported {left} as the number of teapots, and ")
     with stock_returns(lab, 200, '{"item": "kettle", "pieces": 5}'):
         expect_available(lab, "kettle", True, "five kettles had been delivered, and ")
+    for pieces in draw.shuffled([0, 1, draw.integer(2, 999)]):
+        item = draw.word()
+        with stock_returns(lab, 200, f'{{"item": "{item}", "pieces": {pieces}}}'):
+            expect_available(lab, item, pieces > 0, f"stock reported {pieces} as the number of {item}s, and ")
     lab.hint("A slow response is still a response. Keep the client's default timeout.")
     with lab.fault("http_delay", fixedDelay=1950, from_="orders", to="stock"):
         expect_available(lab, "cup", True, "stock took almost 2 s, and ")
@@ -75,9 +80,9 @@ def test_connections(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Look at `response.status_code`. A 404 means that the shop does not sell the item: return a 404 too.")
-def test_unknown_item(lab):
+def test_unknown_item(lab, draw):
     """An item that the shop does not sell gets a 404"""
-    for item in ("elephant", "piano"):
+    for item in ("elephant", draw.word()):
         response = lab.get(f"{PRODUCTS}/{item}")
         if response.status in (502, 503):
             lab.hint(
@@ -88,7 +93,7 @@ def test_unknown_item(lab):
             f"the shop sells no {item}s, and GET /products/{item} got {response.summary}, expected 404"
         )
     lab.hint('In a URL, `?`, `#` and `%` have special meanings. Encode the name with `quote(item, safe="")`.')
-    for item in ("teapot?", "teapot#2", "%63up"):
+    for item in ("teapot?", f"cup?{draw.word()}", f"teapot#{draw.integer(1, 999)}", "%63up"):
         path = quote(item, safe="")
         response = lab.get(f"{PRODUCTS}/{path}")
         assert response.status == 404, (
@@ -104,10 +109,11 @@ def test_unknown_item(lab):
 
 @pytest.mark.points(4)
 @pytest.mark.hint(TRANSLATE)
-def test_stock_has_errors(lab):
+def test_stock_has_errors(lab, draw):
     """If stock returns an error, customers are told to try again later"""
     expect_available(lab, "teapot", True, "")
-    for status in (500, 502, 503, 504, 429, 400, 401, 403, 410, 422, 302):
+    rare = [draw.choice(statuses) for statuses in RARE_STATUSES]
+    for status in (500, 502, 503, 504, 429, 400, 401, 403, 410, 422, *rare):
         # A proxy reports its errors in plain text, and stock its own in JSON.
         with stock_returns(lab, status, None if status > 500 else f'{{"detail": "{STOCKS_ERROR}"}}'):
             expect_unavailable(lab, f"stock returned {status}", is_silent=status == 504)
