@@ -1,5 +1,7 @@
 """What customers see on a product page. Each department takes 0.3 s to respond."""
 
+import json
+
 import pytest
 
 PRODUCTS = "http://orders:8001/products"
@@ -12,6 +14,7 @@ OTHERS = [
 THEIR_ERROR = "price list 7 is locked"
 DEPARTMENTS = ("prices", "stock", "reviews")
 WAYS = ["refused", "reset", 404, 429, 500, 503, "silent"]
+RARE_STATUSES = (400, 401, 402, 403, 405, 409, 410, 422, 501, 507)
 
 OPTIONAL = (
     "A page without reviews is better than no page. Catch `httpx2.HTTPError` inside the task that asks for the "
@@ -31,7 +34,7 @@ EVERY_WAY = (
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Ask each department once per request, and build the page from all three results after the block.")
-def test_page(lab):
+def test_page(lab, draw):
     """The page is complete, and each department is asked once"""
     for page in (WHOLE, *OTHERS, WHOLE):
         since, path = lab.now, f"/products/{page['item']}"
@@ -42,6 +45,14 @@ def test_page(lab):
         for department in DEPARTMENTS:
             asked = len(lab.events("http.request", from_="orders", to=department, since=since))
             assert asked == 1, f"for one GET {path}, orders asked {department} {asked} times, expected once"
+
+    page = {**new_product(draw), "reviews": [f"{draw.name()} likes it." for _ in range(draw.integer(1, 3))]}
+    with returns(lab, "prices", page, "price"), returns(lab, "stock", page, "pieces"):
+        with returns(lab, "reviews", page, "reviews"):
+            response = lab.get(f"{PRODUCTS}/{page['item']}")
+    assert is_page(response, page), (
+        f"the departments had a new product, and GET /products/{page['item']} got {response.summary}, expected {page}"
+    )
 
 
 @pytest.mark.points(4)
@@ -78,9 +89,9 @@ def test_at_once(lab):
 
 @pytest.mark.points(4)
 @pytest.mark.hint(OPTIONAL)
-def test_no_reviews(lab):
+def test_no_reviews(lab, draw):
     """If reviews fails, the rest of the page is still shown"""
-    for failure in lab.every_failure("orders", to="reviews", ways=[400, *WAYS]):
+    for failure in lab.every_failure("orders", to="reviews", ways=[draw.choice(RARE_STATUSES), *WAYS]):
         since = lab.now
         with failure:
             response = lab.get(PAGE)
@@ -89,18 +100,19 @@ def test_no_reviews(lab):
         expect_in_time(response)
         expect_clean_end(lab, failure, since)
         lab.hint(OPTIONAL)
-    with cut_short(lab, "reviews"):
-        response = lab.get(PAGE)
+    expected = {**new_product(draw), "reviews": []}
+    item = expected["item"]
+    with returns(lab, "prices", expected, "price"), returns(lab, "stock", expected, "pieces"), cut_short(lab, "reviews"):
+        response = lab.get(f"{PRODUCTS}/{item}")
     lab.hint(EVERY_WAY)
-    expected = {**WHOLE, "reviews": []}
     assert is_page(response, expected), (
-        f"reviews closed the connection early, and GET /products/teapot got {response.summary}, expected {expected}"
+        f"reviews closed the connection early, and GET /products/{item} got {response.summary}, expected {expected}"
     )
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint(REQUIRED)
-def test_no_price(lab):
+def test_no_price(lab, draw):
     """If prices or stock fails, the customer gets a 503"""
     for failure in lab.every_failure("orders", to=["prices", "stock"], ways=WAYS):
         since = lab.now
@@ -119,8 +131,9 @@ def test_no_price(lab):
     lab.hint(EVERY_WAY)
     with cut_short(lab, "stock"):
         expect_unavailable(lab, "stock closed the connection early")
-    with lab.fault("http_abort", httpStatus=400, json=f'{{"detail": "{THEIR_ERROR}"}}', from_="orders", to="prices"):
-        expect_unavailable(lab, "prices returned 400")
+    status = draw.choice(RARE_STATUSES)
+    with lab.fault("http_abort", httpStatus=status, json=f'{{"detail": "{THEIR_ERROR}"}}', from_="orders", to="prices"):
+        expect_unavailable(lab, f"prices returned {status}")
     lab.hint("Write your own error message. The exception's text belongs in the log, if anywhere.")
     exceptions = ("All connection attempts failed", "unhandled errors in a TaskGroup", "Server disconnected")
     lab.assert_no_leak("fault filter abort", THEIR_ERROR, ":8002", *exceptions)
@@ -204,6 +217,16 @@ def expect_clean_end(lab, failure, since):
 def expect_unavailable(lab, when):
     response = lab.get(PAGE)
     assert response.status in (502, 503), f"{when}, and GET /products/teapot got {response.summary}, expected 503"
+
+
+def new_product(draw):
+    return {"item": draw.word(), "price": draw.integer(1, 999), "pieces": draw.integer(0, 999)}
+
+
+def returns(lab, department, page, field):
+    """Makes a department return one field of this page."""
+    body = json.dumps({field: page[field]})
+    return lab.fault("http_abort", httpStatus=200, json=body, path=f"/items/{page['item']}", from_="orders", to=department)
 
 
 def cut_short(lab, department):
