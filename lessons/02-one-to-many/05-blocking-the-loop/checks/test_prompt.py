@@ -41,7 +41,7 @@ POOL = (
 
 @pytest.mark.points(2)
 @pytest.mark.hint(SAME)
-def test_answers_as_before(lab):
+def test_answers_as_before(lab, draw):
     """Every endpoint does what it did before"""
     for order, (item, place) in PARCELS.items():
         url = f"{ORDERS}/{order}"
@@ -57,17 +57,23 @@ def test_answers_as_before(lab):
     lab.hint("Parcels move, so a cached status goes stale. Ask the carrier once for each request.")
     asked = len(calls_to_carrier(lab, since))
     assert asked == 1, f"a second GET /orders/o-1/delivery caused {asked} calls to the carrier, expected 1"
+    place = f"in {draw.name()}"
+    moved = f'{{"order_id": "o-1", "status": "{place}"}}'
+    with lab.fault("http_abort", httpStatus=200, json=moved, from_="orders", to="carrier"):
+        expect(lab, lab.get(DELIVERY), 200, {"id": "o-1", "delivery": place})
 
-    since = lab.now
+    since, unknown = lab.now, draw.id("o-")
     lab.hint("Call `find` first in every endpoint, and let its HTTPException through.")
     for method, path in (("GET", ""), ("GET", "/delivery"), ("POST", "/label"), ("POST", "/pickup")):
-        missing = lab.request(method, f"{ORDERS}/o-9{path}")
-        assert missing.status == 404, f"{method} /orders/o-9{path} got {missing.summary}, expected 404"
-    acted = calls_to_carrier(lab, since) or printed(lab, "o-9")
-    assert not acted, "there is no order o-9, but orders called the carrier or printed a label for it, expected neither"
+        missing = lab.request(method, f"{ORDERS}/{unknown}{path}")
+        assert missing.status == 404, f"{method} /orders/{unknown}{path} got {missing.summary}, expected 404"
+    acted = calls_to_carrier(lab, since) or printed(lab, unknown)
+    assert not acted, (
+        f"there is no order {unknown}, but orders called the carrier or printed a label for it, expected neither"
+    )
 
     expect_failures_reported(lab)
-    expect_patience(lab)
+    expect_patience(lab, draw.integer(33, 37))
 
 
 @pytest.mark.points(3)
@@ -133,12 +139,12 @@ def test_stays_healthy(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(POOL)
-def test_sixty_deliveries(lab):
+def test_sixty_deliveries(lab, draw):
     """Sixty concurrent callers all see their delivery status within half a second"""
-    since = lab.now
-    responses = lab.burst(DELIVERY, times=60)
+    since, order = lab.now, draw.choice(PARCELS)
+    responses = lab.burst(f"{ORDERS}/{order}/delivery", times=60)
     for response in responses:
-        expect(lab, response, 200, {"id": "o-1", "delivery": "on its way"})
+        expect(lab, response, 200, {"id": order, "delivery": PARCELS[order][1]})
     name_the_call(lab, since)
     slowest = max(response.elapsed for response in responses)
     assert slowest <= 0.5, (
@@ -219,7 +225,7 @@ def expect_failures_reported(lab):
         expect_error(lab, "POST", PICKUP, "the carrier responded to no poll", calls=2)
 
 
-def expect_patience(lab):
+def expect_patience(lab, seconds):
     link = {"from_": "orders", "to": "carrier"}
     lab.hint("A slow call is not a failed one. Keep the client open, with its default timeout of 5 s.")
     with lab.fault("http_delay", fixedDelay=4400, **link):
@@ -230,12 +236,12 @@ def expect_patience(lab):
     # First a few slow responses, and then many quick ones.
     lab.arm("http_delay", fixedDelay=4000, duration=20_000, **link)
     waiting = '{"id": "p-1", "status": "requested"}'
-    lab.arm("http_abort", httpStatus=200, json=waiting, path="/pickups", duration=33_000, **link)
+    lab.arm("http_abort", httpStatus=200, json=waiting, path="/pickups", duration=seconds * 1000, **link)
     with keeps_connections(lab):
         pickup = lab.post(PICKUP, timeout=60)
     expected = {"id": "o-1", "pickup": "confirmed"}
-    assert pickup.status == 201 and pickup.json() == expected and pickup.elapsed >= 32, (
-        f"the depot took 33 s to confirm, and {named(pickup)} got {pickup.summary} after {pickup.elapsed:.1f} s, "
+    assert pickup.status == 201 and pickup.json() == expected and pickup.elapsed >= seconds - 1, (
+        f"the depot took {seconds} s to confirm, and {named(pickup)} got {pickup.summary} after {pickup.elapsed:.1f} s, "
         "expected it to wait for the confirmation"
     )
 
