@@ -14,44 +14,52 @@ WRITES_AN_ORDER = re.compile(r'(insert|merge)\s+into\s+("?public"?\.)?"?orders\b
 
 @pytest.mark.points(4)
 @pytest.mark.hint("Each replica has its own memory. Store the order in the `orders` database, and commit.")
-def test_both_copies(lab):
+def test_both_copies(lab, draw):
     """Both replicas serve the latest version of every order, to many customers at once"""
+    order, unknown = draw.id("b-"), draw.id("b-")
     for item in ("teapot", "cup"):
-        place(lab, "b-1", item)
+        place(lab, order, item)
         for number in range(4):
-            response = lab.get(f"{ORDERS}/b-1")
+            response = lab.get(f"{ORDERS}/{order}")
             if number and response.ok:
                 lab.hint("One replica returned an old order from its memory. Read from the database every time.")
-            expect_order(response, "b-1", item, f"PUT /orders/b-1 ordered a {item}, and GET /orders/b-1")
+            expect_order(response, order, item, f"PUT /orders/{order} ordered a {item}, and GET /orders/{order}")
 
     lab.hint("Concurrent requests cannot share a session. Open one per request: `with Session(...) as session:`.")
-    together = lab.burst(f"{ORDERS}/b-1", times=6, method="PUT", json=CUP)
+    together = lab.burst(f"{ORDERS}/{order}", times=6, method="PUT", json=CUP)
     failed = next((response for response in together if not response.ok), None)
     assert failed is None, f"six PUTs for one order arrived at once, and one got {failed.summary}, expected 200"
 
     lab.hint("`session.get` returns `None` if there is no such row. Return a 404 in that case, as before.")
-    missing = lab.get(f"{ORDERS}/b-9")
-    assert missing.status == 404, f"there is no order b-9, and GET /orders/b-9 got {missing.summary}, expected 404"
-    expected = {"detail": "there is no order b-9"}
-    assert missing.json() == expected, f"GET /orders/b-9: the body was {missing.text}, expected {expected}"
+    missing = lab.get(f"{ORDERS}/{unknown}")
+    assert missing.status == 404, (
+        f"there is no order {unknown}, and GET /orders/{unknown} got {missing.summary}, expected 404"
+    )
+    expected = {"detail": f"there is no order {unknown}"}
+    assert missing.json() == expected, f"GET /orders/{unknown}: the body was {missing.text}, expected {expected}"
 
     lab.hint("Look each order up by its ID. If you write SQL, pass values as parameters, never in an f-string.")
-    for order in ("o'neill-" + "1" * 300, "B-1"):
-        place(lab, order, "teapot")
-        expect_order(lab.get(f"{ORDERS}/{order}"), order, "teapot", f"GET /orders/{order}")
-    expect_order(lab.get(f"{ORDERS}/b-1"), "b-1", "cup", "other orders had been placed, and GET /orders/b-1")
+    for other in (f"o'{draw.word()}-" + "1" * 300, order.upper()):
+        place(lab, other, "teapot")
+        expect_order(lab.get(f"{ORDERS}/{other}"), other, "teapot", f"GET /orders/{other}")
+    expect_order(lab.get(f"{ORDERS}/{order}"), order, "cup", f"other orders had been placed, and GET /orders/{order}")
 
     lab.hint(
         "After `commit`, the session expires the object's attributes. Return a `dict` built from the request, or use "
         "`expire_on_commit=False`."
     )
     for item in ("teapot", "teapot"):
-        expect_order(lab.put(f"{ORDERS}/b-1", json={"item": item}), "b-1", item, "PUT /orders/b-1")
+        expect_order(lab.put(f"{ORDERS}/{order}", json={"item": item}), order, item, f"PUT /orders/{order}")
 
+    lab.hint("A PUT replaces its own order, and no other. Read from the database every time.")
+    stored = {order: "teapot", order.upper(): "teapot"}
+    reads = [("GET", f"{ORDERS}/{one}") for one in stored]
+    writes = [("PUT", f"{ORDERS}/{one}", CUP) for one in stored]
+    lab.compare(keep_orders, stored, draw.sequence(reads + writes))
     lab.hint("Keep `NewOrder` as the type of the body. A model with `table=True` does not validate its fields.")
     for body in ({}, {"item": None}, {"item": 7}):
-        bad = lab.put(f"{ORDERS}/b-1", json=body)
-        assert bad.status == 422, f"PUT /orders/b-1 with the body {body} got {bad.summary}, expected 422"
+        bad = lab.put(f"{ORDERS}/{order}", json=body)
+        assert bad.status == 422, f"PUT /orders/{order} with the body {body} got {bad.summary}, expected 422"
 
     expect_pool(lab)
     expect_no_blocking(lab)
@@ -60,21 +68,22 @@ def test_both_copies(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Store orders in the database, and commit. A restart wipes a container's memory and its files.")
-def test_restart(lab):
+def test_restart(lab, draw):
     """No accepted order is lost, even after a restart or a database outage"""
-    place(lab, "b-2", "teapot")
+    kept = draw.id("b-")
+    place(lab, kept, "teapot")
     for replica in ("orders-1", "orders-2"):
         lab.crash(replica)
     for replica in ("orders-1", "orders-2"):
         lab.restart(replica)
         lab.wait_ready(replica, within=30)
     for _ in range(2):
-        expect_order(lab.get(f"{ORDERS}/b-2"), "b-2", "teapot", "both replicas had restarted, and GET /orders/b-2")
+        expect_order(lab.get(f"{ORDERS}/{kept}"), kept, "teapot", f"both replicas had restarted, and GET /orders/{kept}")
 
     lab.hint('Use the table that db/tables.sql creates: `__tablename__ = "orders"`, in the database at ORDERS_DB.')
     statements = [one.text for one in lab.events("db.statement") if one.database == "orders"]
     assert any(WRITES_AN_ORDER.search(text) for text in statements), (
-        "order b-2 was accepted, but nothing was inserted into the `orders` table, expected a row there"
+        f"order {kept} was accepted, but nothing was inserted into the `orders` table, expected a row there"
     )
 
     lab.hint("Commit inside the endpoint. A dependency's cleanup or a background task runs after the response is sent.")
@@ -85,17 +94,17 @@ def test_restart(lab):
     lab.hint("If the database fails, so must the request. Do not swallow the error, or commit after responding.")
     with lab.fault("down", from_="orders", to="db"):
         # Each replica first finds a dead connection in its pool, and then fails to open a new one.
-        for method, order in (("PUT", "b-7"), ("GET", "b-2"), ("GET", "b-2"), ("PUT", "b-7")):
+        for method, order in (("PUT", "b-7"), ("GET", kept), ("GET", kept), ("PUT", "b-7")):
             response = lab.request(method, f"{ORDERS}/{order}", json=CUP if method == "PUT" else None)
             assert response.is_server_error, (
                 f"the database was down, and {named(response)} got {response.summary}, expected a 5xx"
             )
     lab.hint("Open a new session for each request, so that one failure does not break the requests that follow.")
     # Each replica may still find a dead connection in its pool.
-    recovered = [lab.get(f"{ORDERS}/b-2") for _ in range(6)]
+    recovered = [lab.get(f"{ORDERS}/{kept}") for _ in range(6)]
     for response in recovered[-2:]:
-        expect_order(response, "b-2", "teapot", "the database had recovered, and GET /orders/b-2")
-    place(lab, "b-2", "teapot", "the database had recovered, and ")
+        expect_order(response, kept, "teapot", f"the database had recovered, and GET /orders/{kept}")
+    place(lab, kept, "teapot", "the database had recovered, and ")
     lab.hint("A rejected PUT must change nothing. Do not keep the order in memory, or store it later.")
     for response in lab.burst(f"{ORDERS}/b-7", times=2):
         assert response.status == 404, f"PUT /orders/b-7 had failed, but GET got {response.summary}, expected 404"
@@ -117,9 +126,9 @@ def test_next_version(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Look at `pieces` in stock's response. If it is 0, or if stock returns 404, return a 409.")
-def test_sold_out(lab):
+def test_sold_out(lab, draw):
     """An order is stored only if stock confirms that the item is available"""
-    for item in ("kettle", "elephant"):
+    for item in ("kettle", draw.word()):
         refused = lab.put(f"{ORDERS}/b-5", json={"item": item})
         assert refused.status == 409, (
             f"there is no {item} in the warehouse, and PUT /orders/b-5 got {refused.summary}, expected 409"
@@ -134,7 +143,7 @@ def test_sold_out(lab):
         lab.hint("Ask stock for every PUT, even if the order already exists, and store nothing until it has responded.")
         for body in (TEAPOT, CUP):
             expect_unavailable(lab, "b-6 existed, stock was down", "b-6", body)
-    ways = [500, 503, 429, 400, "garbage", "empty", "reset", "silent"]
+    ways = [500, 503, 429, draw.choice((400, 401, 403, 409, 410, 422)), "garbage", "empty", "reset", "silent"]
     for failure in lab.every_failure("orders", to="stock", ways=ways):
         with failure:
             if failure.way in ("garbage", "empty"):
@@ -155,7 +164,7 @@ def test_sold_out(lab):
         expect_unavailable(lab, "the connection closed in the middle of stock's response")
 
     lab.hint('Ask stock about exactly this item. `?` and `#` end the path of a URL, so use `quote(item, safe="")`.')
-    for item in ("teapot?", "teapot#2", "Teapot"):
+    for item in ("teapot?", f"teapot#{draw.integer(1, 999)}", "Teapot"):
         refused = lab.put(f"{ORDERS}/b-5", json={"item": item})
         assert refused.status == 409, (
             f"there is no {item!r} in the warehouse, and PUT /orders/b-5 got {refused.summary}, expected 409"
@@ -172,11 +181,20 @@ def test_sold_out(lab):
         expect_order(after, "b-6", "teapot", "a change to b-6 had been rejected, and GET /orders/b-6")
 
     lab.hint("Ask stock for every PUT. Do not remember that an item was sold out, or that an earlier call failed.")
-    with lab.fault("http_abort", httpStatus=200, json='{"item": "kettle", "pieces": 5}', **link):
-        for _ in range(2):
-            response = lab.put(f"{ORDERS}/b-5", json={"item": "kettle"})
-            expect_order(response, "b-5", "kettle", "kettles were back in stock, and PUT /orders/b-5")
+    for item in ("kettle", "kettle", draw.word()):
+        pieces = draw.integer(2, 999)
+        with lab.fault("http_abort", httpStatus=200, json=f'{{"item": "{item}", "pieces": {pieces}}}', **link):
+            response = lab.put(f"{ORDERS}/b-5", json={"item": item})
+        expect_order(response, "b-5", item, f"{pieces} {item}s had been delivered, and PUT /orders/b-5")
     expect_no_leak(lab)
+
+
+def keep_orders(stored, request):
+    """A model of PUT and GET, for orders that exist and items that are in stock."""
+    order = request.path.removeprefix("/orders/")
+    if request.method == "PUT":
+        stored[order] = request.json["item"]
+    return 200, {"id": order, "item": stored[order]}
 
 
 def expect_pool(lab):

@@ -6,6 +6,7 @@ from urllib.parse import quote
 import httpx2
 from fastapi import FastAPI, HTTPException
 from pydantic import BaseModel
+from sqlalchemy.exc import IntegrityError
 from sqlmodel import Field, Session, SQLModel, create_engine
 
 app = FastAPI(title="orders")
@@ -26,7 +27,7 @@ class NewOrder(BaseModel):
 
 
 @app.get("/health")
-def health() -> dict:
+async def health() -> dict:
     return {"status": "ok"}
 
 
@@ -40,14 +41,22 @@ def is_in_stock(item: str) -> bool:
         raise HTTPException(503, "stock is unavailable right now") from None
 
 
-@app.put("/orders/{order_id}")
-def put_order(order_id: str, new: NewOrder) -> Order:
-    if not is_in_stock(new.item):
-        raise HTTPException(409, f"there is no {new.item} left")
+def store(order_id: str, new: NewOrder) -> Order:
     with Session(orders, expire_on_commit=False) as session:
         order = session.merge(Order(id=order_id, item=new.item))
         session.commit()
     return order
+
+
+@app.put("/orders/{order_id}")
+def put_order(order_id: str, new: NewOrder) -> Order:
+    if not is_in_stock(new.item):
+        raise HTTPException(409, f"there is no {new.item} left")
+    try:
+        return store(order_id, new)
+    except IntegrityError:
+        # Another request created the order first, so now `merge` updates it.
+        return store(order_id, new)
 
 
 @app.get("/orders/{order_id}")

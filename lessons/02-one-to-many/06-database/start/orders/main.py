@@ -28,7 +28,7 @@ ORDERS: dict[str, dict] = {}
 
 
 @app.get("/health")
-def health() -> dict:
+async def health() -> dict:
     return {"status": "ok"}
 
 
