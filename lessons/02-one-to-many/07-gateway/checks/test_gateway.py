@@ -28,7 +28,7 @@ DECOMPRESSED = (
     "Forward everything that the app sent: `request.method`, `request.url.query`, `await request.body()` and the "
     "headers. `api_route` accepts a list of methods."
 )
-def test_requests(lab):
+def test_requests(lab, draw):
     """A request reaches its service intact"""
     newest = expect(lab, "GET", "/orders?limit=1", "mia", 200)
     found = [order["id"] for order in newest.json().get("orders", [])]
@@ -49,7 +49,8 @@ def test_requests(lab):
     expect(lab, "DELETE", f"/orders/{order['id']}", "mia", 204)
 
     # orders rejects all of these, so what counts is what arrives there.
-    path, note = "/orders/o-9?wrap=paper&wrap=ribbon&to=Mia%26Ben&card=", "  Grüße, not JSON "
+    path = f"/orders/{draw.id('o-')}?wrap=paper&wrap={draw.word()}&to=Mia%26{draw.name()}&{draw.word()}="
+    note = f"  Grüße from {draw.name()}, not JSON "
     for method in ("PUT", "POST", "DELETE", "GET"):
         since = lab.now
         sent = lab.request(method, GATEWAY + path, body=note, headers={"Content-Type": "text/plain", **token("mia")})
@@ -66,15 +67,15 @@ def test_requests(lab):
         )
 
     lab.hint("Send the request to the URL that `find_address` returns, without changing the path.")
-    since = lab.now
-    ask(lab, "GET", "/products/Blue%20teapot/2", None)
+    since, path = lab.now, f"/products/{draw.name()}%20teapot/{draw.integer(1, 99)}"
+    ask(lab, "GET", path, None)
     paths = [unquote(urlsplit(event.path).path) for event in forwarded(lab, "stock", since)]
-    assert paths == ["/products/Blue teapot/2"], (
-        f"the app sent GET /products/Blue%20teapot/2, and stock got requests for {paths}, expected one for that path"
+    assert paths == [unquote(path)], (
+        f"the app sent GET {path}, and stock got requests for {paths}, expected one for that path"
     )
 
     lab.hint("Keep using `find_address`, and let its 404 through. `except Exception` would swallow it.")
-    for path in ("/admin", "/products/%2E%2E/openapi.json"):
+    for path in (f"/{draw.word()}", "/products/%2E%2E/openapi.json"):
         expect(lab, "GET", path, "mia", 404)
 
 
@@ -83,14 +84,15 @@ def test_requests(lab):
     "Return the response as it came: `Response(response.content, response.status_code, ...)`. A service's error "
     "response is not a failure of the gateway."
 )
-def test_responses(lab):
+def test_responses(lab, draw):
     """The app gets the service's response, even if it is an error"""
-    missing = ask(lab, "GET", "/orders/o-99", "mia")
+    unknown = draw.id("o-")
+    missing = ask(lab, "GET", f"/orders/{unknown}", "mia")
     if missing.status > 500 or "HTTPStatusError" in lab.logs("gateway"):
         lab.hint("The service did respond, and the app needs that response, so do not call `raise_for_status()`.")
-    assert missing.status == 404, f"GET /orders/o-99 got {missing.summary}, expected the 404 that orders returned"
-    expected = {"detail": "there is no order o-99"}
-    assert missing.json() == expected, f"GET /orders/o-99: the body was {missing.text}, expected {expected}"
+    assert missing.status == 404, f"GET /orders/{unknown} got {missing.summary}, expected the 404 that orders returned"
+    expected = {"detail": f"there is no order {unknown}"}
+    assert missing.json() == expected, f"GET /orders/{unknown}: the body was {missing.text}, expected {expected}"
     expect(lab, "POST", "/orders", "mia", 422, {"item": "kettle"})
 
     products = lab.get(f"{GATEWAY}/products", headers={"Accept-Encoding": "gzip", **token("mia")})
@@ -101,7 +103,7 @@ def test_responses(lab):
     assert products.status == 200 and whole, f"GET /products got {products.summary}, expected a readable list"
     expect_type(lab, products, "application/json")
 
-    for status in (503, 500, 429, 502, 504):
+    for status in (503, 500, 429, 502, 504, draw.integer(405, 417)):
         with lab.fault("http_abort", httpStatus=status, from_="gateway", to="stock"):
             busy = ask(lab, "GET", "/products", "mia")
         lab.hint("Not every response is JSON. Return `response.content` with the service's status and Content-Type.")
@@ -111,8 +113,8 @@ def test_responses(lab):
         expect_type(lab, busy, "text/plain")
 
     lab.hint("Do not parse the body, even if it is JSON. Return the bytes of `response.content` as they are.")
-    for status in (200, 401):
-        body = '[ {"price": 4.50} ]'
+    for status in (200, 401, draw.choice((201, 202, 203, 400, 402, 403, 409))):
+        body = f'[ {{"{draw.word()}": {draw.integer(1, 99)}.50}} ]'
         with lab.fault("http_abort", httpStatus=status, json=body, from_="gateway", to="stock"):
             got = ask(lab, "GET", "/products", "mia")
         assert (got.status, got.text) == (status, body), (
@@ -125,15 +127,18 @@ def test_responses(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(HOP_BY_HOP)
-def test_headers(lab):
+def test_headers(lab, draw):
     """End-to-end headers are forwarded, and hop-by-hop headers are not"""
     wanted = {"Accept-Language": "cy", "If-None-Match": '"v7"', "X-App-Version": "4.2"}
     # These only resemble headers that have to go, or have to go only from a response.
     wanted |= {"Upgrade-Insecure-Requests": "1", "X-Hop-Count": "2", "X-Customer-Note": "Ring twice", "Cookie": "a=b"}
     wanted |= {"Content-Encoding": "identity", "Date": "Mon, 01 Jan 2024 00:00:00 GMT"}
     hop = {"Keep-Alive": "timeout=9", "Proxy-Connection": "keep-alive", "TE": "trailers", "Upgrade": "h9", "X-Hop": "1"}
-    hop["X-Skip"] = "1"
-    lab.get(f"{GATEWAY}/orders/o-1", headers={"Connection": "close, X-Hop,x-skip", **wanted, **hop, **token("mia")})
+    wanted[f"X-{draw.name()}"] = draw.word()
+    listed = f"X-{draw.name()}"
+    hop[listed] = "1"
+    connection = {"Connection": f"close, X-Hop,{listed.lower()}"}
+    lab.get(f"{GATEWAY}/orders/o-1", headers={**connection, **wanted, **hop, **token("mia")})
     arrived = forwarded(lab, "orders")
     assert arrived, "Mia sent GET /orders/o-1 with some extra headers, and nothing reached orders, expected her request"
     headers = {name.lower(): value for name, value in arrived[0].headers}
@@ -181,7 +186,7 @@ def test_headers(lab):
     "Only the gateway may set X-Customer. Always remove the caller's, even if there is no token, and then add your "
     "own. In `request.headers`, all names are in lower case."
 )
-def test_who_is_asking(lab):
+def test_who_is_asking(lab, draw):
     """Only a valid token determines who is asking"""
     for path in ("/orders/o-1", "/payments/o-1"):
         expect(lab, "GET", path, "mia", 200)
@@ -215,9 +220,16 @@ def test_who_is_asking(lab):
     assert liar.status == 401, f"DELETE /orders/o-1 with only X-Customer: mia got {liar.summary}, expected 401"
     for method, service in (("POST", "orders"), ("PUT", "orders"), ("GET", "stock")):
         since, path = lab.now, "/orders" if service == "orders" else "/products"
-        lab.request(method, GATEWAY + path, headers={"X-Customer": "mia"})
+        lab.request(method, GATEWAY + path, headers={"X-Customer": draw.word()})
         names = received(lab, service, "x-customer", since)
         assert not names, f"{method} {path} had no token, and {service} received X-Customer: {names[0]}, expected none"
+    since, customer, claimed = lab.now, draw.word(), draw.word()
+    lab.get(f"{GATEWAY}/orders", headers={"X-Customer": claimed, **token(customer)})
+    names = received(lab, "orders", "x-customer", since)
+    assert names == [customer], (
+        f"GET /orders had a token for {customer} and X-Customer: {claimed}, and orders received the names {names}, "
+        f"expected only {customer}"
+    )
 
 
 @pytest.mark.points(2)

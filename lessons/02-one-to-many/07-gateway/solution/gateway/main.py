@@ -93,7 +93,8 @@ async def forward(path: str, request: Request) -> Response:
             find_address(path),
             params=request.url.query,
             content=await request.body(),
-            headers=headers,
+            # Starlette decoded them as Latin-1, and HTTPX2 assumes ASCII.
+            headers=httpx2.Headers(headers, encoding="latin-1"),
         )
     except httpx2.TimeoutException:
         raise HTTPException(504, "the service timed out") from None
