@@ -52,7 +52,7 @@ def test_refund(lab):
 
 @pytest.mark.points(5)
 @pytest.mark.hint(AUDIENCE)
-def test_stolen_token(lab):
+def test_stolen_token(lab, draw):
     """payments rejects every token that is not signed and addressed to it"""
     expect_refund(lab, "o-1", "")
     expect_refused(lab, lab.post(f"{THIEF}/use-a-token"), "a thief replayed the token for drawn_other against payments")
@@ -62,19 +62,19 @@ def test_stolen_token(lab):
             f'the token for {receiver} had the audience {audience!r}, expected "{receiver}"'
         )
     expect_refused(lab, lab.post(PAYMENTS, json={"order_id": "o-666", "amount": 9999}), "a request had no token")
-    expect_only_payments(lab, "")
+    expect_only_payments(lab, draw, "")
 
-    expect_signature(lab, "")
+    expect_signature(lab, draw, "")
     expect_no_key_in_responses(lab)
     expect_refunds(lab, ["o-1"])
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint(EXPIRY)
-def test_old_token(lab):
+def test_old_token(lab, draw):
     """Every token expires after drawn_seconds seconds"""
     expect_lifetime(lab, "o-1")
-    lab.sleep(10)
+    lab.sleep(draw.integer(10, 20))
     lab.hint("Create a new token for each request, and work out its `exp` at that moment.")
     expect_lifetime(lab, "o-2")
     token = token_sent_to(lab, "payments")
@@ -90,12 +90,13 @@ def test_old_token(lab):
     "During a rotation, several keys are valid. Try every key from `read_keys()`, and reject the token only if none "
     "of them works."
 )
-def test_new_key(lab):
+def test_new_key(lab, draw):
     """Refunds keep working throughout a key rotation, and the rules stay as strict"""
     expect_refund(lab, "o-1", "")
     first_token = real_token(lab)
-    # The second rotation is restarted twice, so the signing key is first the oldest of three, then in the middle.
-    for number, step in enumerate((ADD, SWITCH, REVOKE, ADD, ADD, SWITCH, ADD)):
+    # The second rotation is restarted several times, so the signing key is first the oldest of three, then in the middle.
+    steps = [ADD, SWITCH, REVOKE, ADD, ADD, SWITCH, *[ADD] * draw.integer(1, 4)]
+    for number, step in enumerate(steps):
         rotate(lab, step)
         if step == ADD and number:
             lab.hint("There can be more than two keys. Loop over everything that `read_keys()` returns.")
@@ -103,8 +104,8 @@ def test_new_key(lab):
             lab.hint("The keys change while the services are running. Read the file for every request.")
         now = time_of(expect_refund(lab, "o-2", f"{STEPS[step]}, and "))
         if number == 0:
-            expect_signature(lab, "during a key rotation, ")
-            expect_only_payments(lab, "during a key rotation, ")
+            expect_signature(lab, draw, "during a key rotation, ")
+            expect_only_payments(lab, draw, "during a key rotation, ")
             expect_required_claims(lab, "during a key rotation, ")
             lab.hint("Apply the same rules to every key, including the check of `exp`.")
             header, claims = real_token(lab)
@@ -124,7 +125,7 @@ def test_new_key(lab):
                 f"the old key had not been revoked yet, and a token signed with it got {response.summary}, "
                 "expected 200"
             )
-    expect_refunds(lab, ["o-1", "o-2", "o-2", "o-3", *["o-2"] * 5])
+    expect_refunds(lab, ["o-1", "o-2", "o-2", "o-3", *["o-2"] * (len(steps) - 2)])
 
 
 @pytest.mark.points(4)
@@ -191,12 +192,12 @@ def expect_lifetime(lab, order):
         )
 
 
-def expect_signature(lab, when):
+def expect_signature(lab, draw, when):
     lab.hint("Let `jwt.decode` verify the signature, and catch `jwt.InvalidTokenError`, which covers every defect.")
     header, claims = real_token(lab)
     for what, token in (
-        ("a token that was not a JWT", "nonsense"),
-        ("a token signed with an unknown key", forge(header, claims, key="x" * 32)),
+        ("a token that was not a JWT", draw.word()),
+        ("a token signed with an unknown key", forge(header, claims, key=draw.word() * 6)),
         ("an unsigned token", forge({**header, "alg": "none"}, claims).rpartition(".")[0] + "."),
     ):
         expect_refused(lab, ask_for_money(lab, token), f"{when}a thief sent {what}")
@@ -209,10 +210,10 @@ def expect_refunds(lab, orders):
     assert paid == expected, f"the thief was always rejected, and payments has recorded {paid}, expected {expected}"
 
 
-def expect_only_payments(lab, when):
+def expect_only_payments(lab, draw, when):
     header, claims = real_token(lab)
     lab.hint(AUDIENCE)
-    for audience in ("drawn_other", "payments-test", "orders"):
+    for audience in ("drawn_other", f"payments-{draw.word()}", "orders", draw.word()):
         token = forge(header, {**claims, "aud": audience})
         expect_refused(lab, ask_for_money(lab, token), f"{when}a thief sent a token for {audience}")
     lab.hint('Tokens from before your change have no `aud`. With `audience="payments"`, `jwt.decode` rejects them too.')
@@ -286,8 +287,11 @@ def ask_for_money(lab, token):
 
 
 def expect_refund(lab, order, when):
+    since = lab.now
     response = lab.post(f"{ORDERS}/{order}/refund")
     assert response.status == 200, f"{when}POST /orders/{order}/refund got {response.summary}, expected 200"
+    for notified in lab.events("http.response", from_="orders", to="drawn_other", since=since):
+        assert notified.status == 200, f"{when}drawn_other returned {notified.status} to the token from orders, expected 200"
     return response
 
 

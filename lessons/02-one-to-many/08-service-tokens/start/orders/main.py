@@ -54,7 +54,11 @@ async def refund_order(order_id: str) -> dict:
     refund = {"order_id": order_id, "amount": PRICES[order_id]}
     try:
         await ask("payments", "/refunds", refund)
-        await ask("drawn_other", f"/refunded/{order_id}")
     except httpx2.HTTPError:
         raise HTTPException(503, "refunds are unavailable") from None
+    try:
+        await ask("drawn_other", f"/refunded/{order_id}")
+    except httpx2.HTTPError:
+        # The money has gone, so an error would only invite a second refund.
+        print(f"could not tell drawn_other that {order_id} was refunded")
     return refund
