@@ -7,6 +7,7 @@ ONE, TWO = "http://orders-1:8001", "http://orders-2:8001"
 CATALOGUE = "http://catalogue:8002"
 LIST, TEAPOT, CUP, KETTLE, ELEPHANT = (f"/products{item}" for item in ("", "/teapot", "/cup", "/kettle", "/elephant"))
 PRICES = {"teapot": 45, "cup": 12, "kettle": 60}
+NEW_PRICES = (61, 999)
 
 SHARE = "After a miss, store the value in Redis, where the other replica finds it. Do this in both GET endpoints."
 BOTH_KEYS = (
@@ -14,7 +15,7 @@ BOTH_KEYS = (
     "already do, look for a missing `await`."
 )
 ONE_LOADER = (
-    "Let only one request load the value: take a lock in Redis with `nx=True, ex=5`, and have the others wait. Only "
+    "Let only one request load the value: take `redis.lock(name, timeout=5)`, and have the others wait. Only "
     "the winner may release it."
 )
 CARRY_ON = (
@@ -25,28 +26,30 @@ CARRY_ON = (
 
 @pytest.mark.points(3)
 @pytest.mark.hint(SHARE)
-def test_shared(lab):
+def test_shared(lab, draw):
     """What one replica has loaded, both serve from the cache"""
+    prices = {**PRICES, "cup": draw.integer(*NEW_PRICES)}
+    lab.put(CATALOGUE + CUP, json={"price": prices["cup"]})
     for path in (TEAPOT, CUP, LIST):
         lab.hint("Give the list and each product a key of their own. Store `json.dumps(value)`, and parse it on a hit.")
-        expect(lab, ONE, path, PRICES, "nothing had been changed")
-        expect_hits(lab, path, PRICES, f"orders-1 had just served {path}")
+        expect(lab, ONE, path, prices, "nothing had been cached")
+        expect_hits(lab, path, prices, f"orders-1 had just served {path}")
 
     lab.hint("A customer's text must not be able to name another entry. Give the keys of products their own prefix.")
-    for name in ("products", "all", "list", "elephant"):
+    for name in ("products", "all", "list", draw.word()):
         for replica in (ONE, TWO):
             expect_status(lab, replica, f"/products/{name}", 404, "the catalogue has no such product")
 
     lab.hint("Store nothing if `load` raises an exception, and let that exception reach FastAPI.")
     with lab.fault("http_abort", httpStatus=500, from_="orders", to="catalogue"):
         expect_status(lab, ONE, KETTLE, 503, "the catalogue was failing, and the kettle was not cached")
-        expect(lab, TWO, TEAPOT, PRICES, "the catalogue was failing, but the teapot was cached")
-    expect(lab, ONE, KETTLE, PRICES, "the catalogue had recovered")
+        expect(lab, TWO, TEAPOT, prices, "the catalogue was failing, but the teapot was cached")
+    expect(lab, ONE, KETTLE, prices, "the catalogue had recovered")
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Store each entry with `ex=30`, and do not renew that time on a hit.")
-def test_expiry(lab):
+def test_expiry(lab, draw):
     """An entry is used for 20 to 30 s, however often it is read"""
     start = lab.now
     for path in (TEAPOT, LIST):
@@ -57,45 +60,51 @@ def test_expiry(lab):
         for path in (TEAPOT, LIST):
             hint = SHARE if lab.now < start + 4 else "The entry expired too early. `ex` is in seconds: use 30."
             expect_hits(lab, path, PRICES, f"it had been loaded {lab.now - start:.0f} s before", hint)
-    changed = lab.put(CATALOGUE + TEAPOT, json={"price": 25})
+    price = draw.integer(*NEW_PRICES)
+    changed = lab.put(CATALOGUE + TEAPOT, json={"price": price})
     assert changed.status == 200, f"the catalogue's own PUT got {changed.summary}, expected 200. Undo your changes to it"
     lab.hint("Store each entry with `ex=30`, and do not renew that time on a hit.")
     lab.sleep(max(0, stored + 30.2 - lab.now))
     for path in (TEAPOT, LIST):
         for replica in (ONE, TWO):
             when = "the entry was over 30 s old, and the catalogue's team had changed the price"
-            expect(lab, replica, path, {**PRICES, "teapot": 25}, when)
+            expect(lab, replica, path, {**PRICES, "teapot": price}, when)
 
 
 @pytest.mark.points(4)
 @pytest.mark.hint(BOTH_KEYS)
-def test_invalidation(lab):
+def test_invalidation(lab, draw):
     """After a PUT, both replicas show the new price"""
-    warm(lab, PRICES, TEAPOT, CUP, LIST)
+    item, other = draw.sample(PRICES, 2)
+    path, other_path = f"{LIST}/{item}", f"{LIST}/{other}"
+    first, second, *later = draw.integers(*NEW_PRICES, count=4)
+    warm(lab, PRICES, path, other_path, LIST)
     lab.hint("Return what `catalogue.set_price` returns, and let its exceptions through.")
-    set_price(lab, ONE, 35, "nothing was failing")
+    set_price(lab, ONE, first, "nothing was failing", item)
     unknown = lab.put(ONE + ELEPHANT, json={"price": 5})
     assert unknown.status == 404, f"PUT {ELEPHANT} got {unknown.summary}, expected 404"
     lab.hint(BOTH_KEYS)
-    prices = {**PRICES, "teapot": 35}
-    expect_everywhere(lab, prices, "a PUT to orders-1 had set the teapot's price to 35")
-    expect_hits(lab, CUP, prices, "only the teapot had changed", "Delete only the entries that contain the new price.")
+    prices = {**PRICES, item: first}
+    expect_everywhere(lab, prices, f"a PUT to orders-1 had set the {item}'s price to {first}", path)
+    hint = "Delete only the entries that contain the new price."
+    expect_hits(lab, other_path, prices, f"only the {item} had changed", hint)
 
     lab.hint("A reader put the old price back while the PUT was under way. Delete after the catalogue has responded.")
-    lab.put(TWO + TEAPOT, json={"price": 38}, timeout=0.1)
-    for path in (TEAPOT, LIST):
-        lab.get(ONE + path, timeout=0.05)
+    lab.put(TWO + path, json={"price": second}, timeout=0.1)
+    for read in (path, LIST):
+        lab.get(ONE + read, timeout=0.05)
     lab.sleep(2)
-    expect_everywhere(lab, {**PRICES, "teapot": 38}, "customers had read the price while a PUT was setting it to 38")
+    prices[item] = second
+    expect_everywhere(lab, prices, f"customers had read the price while a PUT was setting it to {second}", path)
 
     lab.hint("A call that fails may still have changed the price. Invalidate in a `finally` block.")
     for failure in lab.every_failure("orders", to="catalogue", ways=["lost-response"]):
         with failure:
-            response = lab.put(ONE + TEAPOT, json={"price": 40 + failure.number})
+            response = lab.put(ONE + other_path, json={"price": later[failure.number]})
         status = 503 if failure.way else 200
-        assert response.status == status, f"PUT {TEAPOT} got {response.summary}, expected {status}"
-        price = lab.get(CATALOGUE + TEAPOT).json()["price"]
-        expect_everywhere(lab, {**PRICES, "teapot": price}, f"a PUT had got {status}, and the catalogue had {price}")
+        assert response.status == status, f"PUT {other_path} got {response.summary}, expected {status}"
+        prices[other] = lab.get(CATALOGUE + other_path).json()["price"]
+        expect_everywhere(lab, prices, f"a PUT had got {status}, and the catalogue had {prices[other]}", other_path)
 
 
 @pytest.mark.points(4)
@@ -129,7 +138,7 @@ def test_stampede(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(ONE_LOADER)
-def test_loader_fails(lab):
+def test_loader_fails(lab, draw):
     """A request that fails or crashes while loading does not hold up the others for long"""
     expect_calm_rush(lab, CUP, PRICES, "the cache was empty", ONE_LOADER)
 
@@ -139,7 +148,7 @@ def test_loader_fails(lab):
     assert second.elapsed <= 1, f"after a first 404, GET {ELEPHANT} took {second.elapsed:.1f} s, expected at most 1 s"
 
     lab.hint("Stop waiting after 2 s, and return `await load()`, without the lock.")
-    for response in lab.burst(f"{ORDERS}/products/giraffe", times=12):
+    for response in lab.burst(f"{ORDERS}/products/{draw.word()}", times=12):
         assert response.status == 404 and response.elapsed <= 4, (
             f"12 customers asked for an unknown product at once, and one got {response.summary} after "
             f"{response.elapsed:.1f} s, expected a 404 within 4 s"
@@ -160,9 +169,9 @@ def test_loader_fails(lab):
     lab.wait_ready("orders-1")
     lab.sleep(max(0, crashed + 10 - lab.now))
     set_price(lab, TWO, 35, when)
-    hint = "The crashed replica never released its lock. Let the lock expire by itself, with `ex=5`."
+    hint = "The crashed replica never released its lock. Let the lock expire by itself, with `timeout=5`."
     expect_calm_rush(lab, TEAPOT, {**PRICES, "teapot": 35}, f"10 s earlier, {when}", hint)
-    hint = "A replica can crash between two commands. Take the lock and give it its TTL in a single `set`."
+    hint = "A replica can crash between two commands. Pass `timeout=5`, so that the lock gets its TTL in a single `set`."
     expect_calm_rush(lab, LIST, {**PRICES, "teapot": 35}, "orders-1 had crashed just after taking the list's lock", hint)
 
     lab.hint("If you store a value after giving up on the lock, that entry needs `ex=30` too.")
@@ -170,6 +179,7 @@ def test_loader_fails(lab):
     lab.sleep(max(0, loaded + 30.2 - lab.now))
     when = "over 30 s earlier, orders-2 had loaded the kettle after a crash, and its price had changed since"
     expect(lab, TWO, KETTLE, {**PRICES, "kettle": 55}, when)
+    expect_own_lock(lab, f"{LIST}/{draw.word()}")
 
 
 @pytest.mark.points(4)
@@ -226,11 +236,11 @@ def warm(lab, prices, *paths):
         expect_hits(lab, path, prices, f"orders-1 had just served {path}")
 
 
-def set_price(lab, replica, price, when):
-    response = lab.put(replica + TEAPOT, json={"price": price})
-    expected = {"item": "teapot", "price": price}
+def set_price(lab, replica, price, when, item="teapot"):
+    response = lab.put(f"{replica}{LIST}/{item}", json={"price": price})
+    expected = {"item": item, "price": price}
     assert response.status == 200 and response.json() == expected, (
-        f"{when}, and PUT {TEAPOT} got {response.summary}, expected 200 and {expected}"
+        f"{when}, and PUT {LIST}/{item} got {response.summary}, expected 200 and {expected}"
     )
     return response
 
@@ -254,8 +264,8 @@ def expect_status(lab, replica, path, status, when):
     return response
 
 
-def expect_everywhere(lab, prices, when):
-    for path in (TEAPOT, LIST):
+def expect_everywhere(lab, prices, when, product=TEAPOT):
+    for path in (product, LIST):
         for replica in (TWO, ONE):
             expect(lab, replica, path, prices, when)
 
@@ -283,6 +293,23 @@ def expect_calm_rush(lab, path, prices, when, hint):
     for response in responses:
         expect_body(response, path, prices, when)
         assert response.elapsed <= 1, f"{when}. One waited {response.elapsed:.1f} s, expected at most 1 s"
+
+
+def expect_own_lock(lab, path):
+    """The path is that of an unknown product, so no load leaves a value that would spare the next request its own."""
+    lab.hint("A lock that has expired may belong to another request. Release it only if it is yours, with `redis.lock`.")
+    lab.get(ONE + path, timeout=0.05)
+    with lab.fault("hang", to="orders-1"):
+        lab.sleep(10)
+        since = lab.now
+        lab.get(TWO + path, timeout=0.05)
+    lab.sleep(0.1)
+    lab.get(ONE + path, timeout=0.1)
+    count = lookups(lab, since)
+    assert count <= 1, (
+        f"orders-1 stalled for 10 s while loading {path}, and resumed while orders-2 was loading it. Another customer "
+        f"then asked for it, and {count} calls to the catalogue were under way at once, expected 1"
+    )
 
 
 def expect_prompt(lab, response, request, limit):
