@@ -1,12 +1,12 @@
 """What partners get from the two replicas of orders. The bot and the tearoom may send 5 requests in 10 s, the hotel 12."""
 
-from itertools import cycle, islice
+from itertools import accumulate, cycle, islice
 
 import pytest
 
 ORDERS = "http://orders:8001"
 REPLICAS = ["http://orders-1:8001", "http://orders-2:8001"]
-TEAPOT, ELEPHANT = "/products/teapot", "/products/elephant"
+TEAPOT = "/products/teapot"
 VOUCHER, WRONG_VOUCHER = "/vouchers/4821", "/vouchers/0000"
 BODIES = {TEAPOT: {"item": "teapot", "available": True}, VOUCHER: {"value": 20}}
 KEYS = {"bot": "key-bot-51c9", "tearoom": "key-tearoom-8e2f", "hotel": "key-hotel-d407"}
@@ -28,9 +28,10 @@ POLICY = (
 
 @pytest.mark.points(3)
 @pytest.mark.hint(COUNT)
-def test_quota(lab):
+def test_quota(lab, draw):
     """A partner has one quota for both replicas and both endpoints"""
-    paths = (TEAPOT, VOUCHER, ELEPHANT, WRONG_VOUCHER, TEAPOT)
+    unknown = (f"/products/{draw.word()}", f"/vouchers/{draw.integer(1000, 3999)}")
+    paths = draw.shuffled([TEAPOT, VOUCHER, *unknown, draw.choice(BODIES)])
     for number, (replica, path) in enumerate(zip(cycle(REPLICAS), paths)):
         when = f"the bot had used {number} of its 5 requests"
         expect(lab, "bot", path, 200 if path in BODIES else 404, when, replica)
@@ -54,18 +55,19 @@ def test_quota(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(COUNT)
-def test_each_partner(lab):
+def test_each_partner(lab, draw):
     """One caller cannot use up another's quota"""
     lab.hint("Keep authenticating: take the partner from `PartnerDep`.")
     for path in (TEAPOT, VOUCHER):
-        for key in (None, "tearoom", KEYS["tearoom"] + "0"):
+        for key in (None, "tearoom", KEYS["tearoom"] + draw.id()):
             response = lab.get(ORDERS + path, headers={"X-API-Key": key} if key else None)
             sent = f"the invalid API key {key!r}" if key else "no API key"
             assert response.status == 401, f"GET {path} with {sent} got {response.summary}, expected 401"
     lab.hint(COUNT)
-    use_up(lab, "bot", 5, "at the start")
+    first, second = draw.shuffled(["bot", "tearoom"])
+    use_up(lab, first, 5, "at the start")
     lab.hint("Put the partner's name into the Redis key. Partners can share an IP address, as they do here.")
-    use_up(lab, "tearoom", 5, "after the bot had used up its own quota")
+    use_up(lab, second, 5, f"after the {first} had used up its own quota")
     lab.hint("Partners have different quotas. Compare the count with `partner.limit`.")
     use_up(lab, "hotel", 12, "after the others had used up their own quotas")
 
@@ -93,7 +95,7 @@ def test_concurrent(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(COUNT)
-def test_headers(lab):
+def test_headers(lab, draw):
     """Responses say how many requests are left, and how long to wait"""
     lab.sleep(-lab.now % 10 + 0.2)
     start = lab.now
@@ -112,7 +114,8 @@ def test_headers(lab):
         if number == 1:
             lab.sleep(2.5)
 
-    for age, path in ((4.7, TEAPOT), (7.7, VOUCHER), (9.6, VOUCHER)):
+    early, late = draw.choice((3.7, 4.7, 5.7)), draw.choice((6.7, 7.7, 8.7))
+    for age, path in ((early, TEAPOT), (late, VOUCHER), (9.6, VOUCHER)):
         lab.sleep(max(0, start + age - lab.now))
         lab.hint(COUNT)
         response = expect(lab, "bot", path, 429, f"the bot had sent 5 requests in the last {age} s")
@@ -134,16 +137,18 @@ def test_headers(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(COUNT)
-def test_edge(lab):
+def test_edge(lab, draw):
     """No 10 s contain more than the quota, and the whole quota can be used"""
     use_up(lab, "tearoom", 5, "at the start")
     lab.sleep(-lab.now % 10 + 0.1)
     start, accepted = lab.now, []
     # Bursts around the end of a window, whether it follows the clock or the first request. Then a bot that never pauses.
-    moments = [0, *[9.4] * 5, *[10.4] * 5, *(11.3 + 0.7 * number for number in range(30))]
+    moments = [0, *[9.4] * 5, *[10.4] * 5, *accumulate((draw.integer(55, 85) / 100 for _ in range(29)), initial=11.3)]
     for moment, replica in zip(moments, cycle(REPLICAS)):
         lab.sleep(max(0, start + moment - lab.now))
         now = lab.now - start
+        if any(abs(now - 10 - earlier) < 0.1 for earlier in accepted):
+            continue  # Either response would be right.
         recent = [earlier for earlier in accepted if earlier > now - 10]
         if len(recent) >= 5:
             lab.hint(SLIDE)

@@ -7,19 +7,23 @@ import time
 import uuid
 
 from fastapi import HTTPException, Response
-from redis.asyncio import Redis
+from redis.asyncio import BlockingConnectionPool, Redis
 from redis.exceptions import RedisError
 
 from partners import Partner, PartnerDep
 
 WINDOW = 10  # seconds
 
-redis = Redis.from_url(
+# In a crowd, the default pool raises an error as if Redis had failed.
+# This one lets a request wait for a free connection, for up to `timeout`.
+pool = BlockingConnectionPool.from_url(
     os.environ["REDIS_URL"],
+    timeout=0.5,
     decode_responses=True,
     socket_connect_timeout=0.2,
     socket_timeout=0.2,
 )
+redis = Redis.from_pool(pool)
 
 
 async def enforce(partner: Partner, response: Response) -> None:
