@@ -31,10 +31,12 @@ FINALLY = "Unsubscribe in a `finally` block, and begin its `try` straight after 
 
 @pytest.mark.points(1)
 @pytest.mark.hint(STREAM)
-def test_stream(lab):
+def test_stream(lab, draw):
     """An order's history arrives as server-sent events"""
     order = new_order(lab)
     advance(lab, order, status=ODD_TEXT)
+    for _ in range(draw.integer(1, 3)):
+        advance(lab, order, status=f"in {draw.name()}")
     advance(lab, order, status="delivered")
     events = read_stream(lab, order)
     got, expected = [data for _, data in events], history(lab, order)
@@ -45,7 +47,7 @@ def test_stream(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(STREAM)
-def test_resume(lab):
+def test_resume(lab, draw):
     """A phone that reconnects carries on where it left off"""
     ids = [event_id for event_id, _ in read_stream(lab, "o-2")]
     lab.hint("Give each event an ID: `id=str(update.number)`. Without one, the phone cannot say where it left off.")
@@ -58,22 +60,31 @@ def test_resume(lab):
     assert ids == ["3", "4"], f"GET /orders/o-2/events with Last-Event-ID: 2 sent the IDs {ids}, expected 3 and 4"
 
     lab.hint(RESUME)
-    order = new_order(lab)
+    order, missed = new_order(lab), draw.integer(2, 5)
     advance(lab, order, 8)
     follow(lab, "Mia", order)
     expect_all(lab, "Mia", order, "Mia began to follow an order with 9 updates")
     with lab.fault("down", from_="phone", to="tracking"):
         lab.sleep(0.2)
-        advance(lab, order, 3)
+        advance(lab, order, missed)
         lab.sleep(1)
-    expect_all(lab, "Mia", order, "Mia's connection was cut during updates 10 to 12")
+    expect_all(lab, "Mia", order, f"Mia's connection was cut during updates 10 to {9 + missed}")
 
     lab.hint("A restart empties tracking's memory. Get the missed updates from `history`.")
     lab.crash("tracking")
     advance(lab, order)
     lab.restart("tracking")
     lab.wait_ready("tracking", within=30)
-    expect_all(lab, "Mia", order, "tracking crashed, and was down during update 13")
+    expect_all(lab, "Mia", order, f"tracking crashed, and was down during update {10 + missed}")
+
+    lab.hint(RESUME)
+    advance(lab, order, status="delivered")
+    last = draw.integer(1, 10 + missed)
+    ids = [event_id for event_id, _ in read_stream(lab, order, {"Last-Event-ID": str(last)})]
+    assert ids == [str(number) for number in range(last + 1, 12 + missed)], (
+        f"GET /orders/{order}/events with Last-Event-ID: {last} sent the IDs {ids}, "
+        f"expected those after {last}, up to {11 + missed}"
+    )
 
 
 @pytest.mark.points(3)
@@ -194,25 +205,29 @@ def test_clean_up(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(STREAM)
-def test_statuses(lab):
+def test_statuses(lab, draw):
     """The phone stops when there is nothing to wait for, and only then"""
     read_stream(lab, "o-2")
     lab.hint("Raise the 404 in a dependency. By the time that a generator runs, it is too late to choose a status.")
-    response = lab.get(f"{TRACKING}/orders/o-99/events", timeout=3)
+    unknown = draw.id("o-")
+    response = lab.get(f"{TRACKING}/orders/{unknown}/events", timeout=3)
     assert response.status == 404, (
-        f"there is no o-99, and GET /orders/o-99/events got {described(response)}, expected 404"
+        f"there is no {unknown}, and GET /orders/{unknown}/events got {described(response)}, expected 404"
     )
 
     lab.hint(
         "Raise `HTTPException(204)` in the dependency if the order is delivered and the client has its last update."
     )
-    response = lab.get(f"{TRACKING}/orders/o-2/events", headers={"Last-Event-ID": "4"}, timeout=3)
+    order, last = new_order(lab), draw.integer(2, 7)
+    advance(lab, order, last - 2)
+    advance(lab, order, status="delivered")
+    response = lab.get(f"{TRACKING}/orders/{order}/events", headers={"Last-Event-ID": str(last)}, timeout=3)
     assert response.status == 204, (
-        f"update 4 says that o-2 was delivered, and GET /orders/o-2/events with Last-Event-ID: 4 got "
+        f"update {last} says that {order} was delivered, and GET /orders/{order}/events with Last-Event-ID: {last} got "
         f"{described(response)}, expected 204"
     )
     lab.hint("Return a 204 only if both hold: the order is delivered, and the client has its last update.")
-    read_stream(lab, "o-2", {"Last-Event-ID": "3"})
+    read_stream(lab, order, {"Last-Event-ID": str(last - 1)})
     order = new_order(lab)
     follow(lab, "Mia", order)
     with lab.fault("down", from_="phone", to="tracking"):
@@ -244,7 +259,7 @@ def test_statuses(lab):
 @pytest.mark.hint(
     "Declare the endpoint with `@app.websocket`, take `name` as a query parameter, and accept the socket."
 )
-def test_chat(lab):
+def test_chat(lab, draw):
     """A chat reaches everybody in it, rejects bad messages, and cleans up"""
     for name, order in (("Mia", "o-1"), ("courier", "o-1"), ("Ben", "o-2")):
         join(lab, name, order)
@@ -260,7 +275,7 @@ def test_chat(lab):
         assert got == said, f"{after}, and {name} received {got}, expected {said}"
 
     lab.hint("Publish each message with the sender's name. Send from a task of its own, while the endpoint receives.")
-    say("courier", "Nobody is at home.")
+    say("courier", f"Nobody is at {draw.integer(1, 99)} {draw.name()} Road.")
     expect_chat("Mia", "the courier wrote in the chat of o-1")
     say("Mia", ODD_TEXT)
     say("Mia", "x")
@@ -285,9 +300,9 @@ def test_chat(lab):
         ("hello", "a message that is not JSON"),
         ("[]", "`[]`"),
         ("{}", "`{}`"),
-        ('{"text": 7}', "a number as the text"),
+        (json.dumps({"text": draw.integer(1, 999)}), "a number as the text"),
         ('{"text": ""}', "an empty text"),
-        (json.dumps({"text": "x" * 201}), "a text of 201 characters"),
+        (json.dumps({"text": draw.word().ljust(201, "x")}), "a text of 201 characters"),
     ):
         join(lab, "guest", "o-1")
         lab.request("POST", f"{PHONE}/chatters/guest", body=raw)
@@ -312,15 +327,16 @@ def test_chat(lab):
     expect_chat("Mia", "Mia wrote after the others had left")
 
     lab.hint("Build the outgoing message yourself, from the query parameter `name` and the validated `text`.")
-    join(lab, "guest", "o-1")
-    lab.post(f"{PHONE}/chatters/guest", json={"name": "courier", "text": "Leave the door open."})
+    guest = draw.name()
+    join(lab, guest, "o-1")
+    lab.post(f"{PHONE}/chatters/{guest}", json={"name": "courier", "text": "Leave the door open."})
     lab.sleep(0.5)
     # Rejecting the extra field is as good as ignoring it.
-    if chat(lab, "guest")["close_code"] != 1008:
-        said.append({"name": "guest", "text": "Leave the door open."})
+    if chat(lab, guest)["close_code"] != 1008:
+        said.append({"name": guest, "text": "Leave the door open."})
     got = chat(lab, "Mia")["received"]
     assert got == said, (
-        f'a guest put "name": "courier" into a message, and the last one that Mia received was {got[-1]}, expected '
+        f'{guest} put "name": "courier" into a message, and the last one that Mia received was {got[-1]}, expected '
         f"{said[-1]}"
     )
 

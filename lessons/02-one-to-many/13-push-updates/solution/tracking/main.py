@@ -51,6 +51,8 @@ async def follow(
     queue = streams.subscribe(order_id)
     try:
         backlog = await history(order_id)
+        if not backlog:
+            return  # The client will reconnect, and get its 404.
         while True:
             update = backlog.pop(0) if backlog else await queue.get()
             if update.number > sent:

@@ -1,6 +1,7 @@
 """What tracking knows about the orders service. This file is complete."""
 
 import os
+from urllib.parse import quote
 
 import httpx2
 from pydantic import BaseModel
@@ -20,7 +21,7 @@ async def history(order_id: str) -> list[Update]:
     The list is empty only if there is no such order. Raises httpx2.HTTPError
     if orders fails or cannot be reached.
     """
-    response = await client.get(f"/orders/{order_id}/updates")
+    response = await client.get(f"/orders/{quote(order_id, safe='')}/updates")
     if response.status_code == 404:
         return []
     response.raise_for_status()
