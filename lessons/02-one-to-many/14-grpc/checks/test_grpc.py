@@ -17,46 +17,50 @@ PRIVATE = "`error.details()` can hold addresses and exceptions. Log it, and give
 
 
 @pytest.mark.points(3)
-def test_server(lab):
+def test_server(lab, draw):
     """stock reserves units, and refuses a bad call with the right code"""
     lab.hint("In `GetItem`, test whether the warehouse lists the item. " + ABORT)
-    rpc(lab, "GetItem", {"name": "elephant"}, "NOT_FOUND")
+    rpc(lab, "GetItem", {"name": draw.word()}, "NOT_FOUND")
     lab.hint("Subtract the quantity from the entry's `units`, and return what remains as `left`.")
-    reserve(lab, {"order_id": "o-1", **TEAPOTS}, left=10)
-    expect_units(lab, "teapot", 10, "2 of 12 teapots had been reserved")
+    quantity = draw.integer(2, 10)
+    left = 12 - quantity
+    reserve(lab, {"order_id": draw.id("o-"), "item": "teapot", "quantity": quantity}, left=left)
+    expect_units(lab, "teapot", left, f"{quantity} of 12 teapots had been reserved")
 
     lab.hint("A missing field arrives as 0 or as an empty string. Refuse an empty ID, and any quantity below 1.")
     for fields in [
         {"order_id": "o-2", "item": "teapot"},
-        {"order_id": "o-3", "item": "teapot", "quantity": -1},
+        {"order_id": "o-3", "item": "teapot", "quantity": draw.integer(-99, -1)},
         TEAPOTS,
     ]:
         rpc(lab, "Reserve", fields, "INVALID_ARGUMENT")
     lab.hint(ABORT)
-    rpc(lab, "Reserve", {"order_id": "o-4", "item": "elephant", "quantity": 1}, "NOT_FOUND")
-    rpc(lab, "Reserve", {"order_id": "o-5", "item": "teapot", "quantity": 11}, "FAILED_PRECONDITION")
+    rpc(lab, "Reserve", {"order_id": "o-4", "item": draw.word(), "quantity": 1}, "NOT_FOUND")
+    rpc(lab, "Reserve", {"order_id": "o-5", "item": "teapot", "quantity": left + 1}, "FAILED_PRECONDITION")
     lab.hint("Change `units` only after the request has passed every test.")
-    expect_units(lab, "teapot", 10, "10 teapots were left, stock had refused several calls")
+    expect_units(lab, "teapot", left, f"{left} teapots were left, stock had refused several calls")
     lab.hint("An order may be for a single unit, or for all that are left.")
-    reserve(lab, {"order_id": "o-6", "item": "teapot", "quantity": 10}, left=0)
+    reserve(lab, {"order_id": "o-6", "item": "teapot", "quantity": left}, left=0)
     reserve(lab, {"order_id": "o-7", "item": "cup", "quantity": 1}, left=39)
 
 
 @pytest.mark.points(3)
-def test_rest_api(lab):
+def test_rest_api(lab, draw):
     """orders offers stock's methods as a REST API, over one channel"""
     lab.hint("Call `GetItem`, and build the response from the message's attributes. Those hold the defaults too.")
     expect(lab.get(f"{ORDERS}/products/teapot"), 200, {"name": "teapot", "units": 12})
     expect(lab.get(f"{ORDERS}/products/kettle"), 200, {"name": "kettle", "units": 0})
     lab.hint("Call `Reserve` with the ID from the path, and return that ID together with the reservation's `left`.")
-    expect(put(lab, "o-1", TEAPOTS), 200, {"id": "o-1", "left": 10})
-    expect_units(lab, "teapot", 10, "a customer had ordered 2 of 12 teapots")
-    expect(put(lab, "o-2", {"item": "teapot", "quantity": 10}), 200, {"id": "o-2", "left": 0})
+    order, quantity = draw.id("o-"), draw.integer(1, 11)
+    left = 12 - quantity
+    expect(put(lab, order, {"item": "teapot", "quantity": quantity}), 200, {"id": order, "left": left})
+    expect_units(lab, "teapot", left, f"a customer had ordered {quantity} of 12 teapots")
+    expect(put(lab, "o-2", {"item": "teapot", "quantity": left}), 200, {"id": "o-2", "left": 0})
     lab.hint("Ask stock each time: its units change.")
     expect(lab.get(f"{ORDERS}/products/teapot"), 200, {"name": "teapot", "units": 0}, "the teapots had sold out, and ")
 
     lab.hint("An `int32` cannot hold every Python integer. Limit `quantity` to 1 to 1000 in the Pydantic model.")
-    for quantity in (0, 10**20, 1001):
+    for quantity in (0, 10**20, 1001, draw.integer(1002, 10**6)):
         expect(put(lab, "o-3", {"item": "cup", "quantity": quantity}), 422, when=f"with a quantity of {quantity}, ")
 
     lab.hint("Open one channel in the app's lifespan, and use its stub for every request.")
@@ -131,7 +135,7 @@ def test_deadline(lab):
 
 
 @pytest.mark.points(3)
-def test_repeats(lab):
+def test_repeats(lab, draw):
     """An order that missed its deadline is safe to repeat"""
     connect(lab)
     everything = {"item": "teapot", "quantity": 12}
@@ -142,28 +146,38 @@ def test_repeats(lab):
     when = "stock had reserved the last 12 teapots for o-1, but responded late. On the second attempt, "
     expect(put(lab, "o-1", everything), 200, {"id": "o-1", "left": 0}, when)
 
-    cups = {"item": "cup", "quantity": 12}
+    each = draw.integer(2, 8)
+    cups = {"item": "cup", "quantity": each}
     lab.hint("Store the first response, and return it again without changing `units`.")
-    reserve(lab, {"order_id": "o-2", **cups}, left=28)
-    reserve(lab, {"order_id": "o-3", **cups}, left=16)
-    reserve(lab, {"order_id": "o-2", **cups}, left=28, when="o-2 and o-3 had each reserved 12 of 40 cups. Repeating ")
+    reserve(lab, {"order_id": "o-2", **cups}, left=40 - each)
+    reserve(lab, {"order_id": "o-3", **cups}, left=40 - 2 * each)
+    reserve(lab, {"order_id": "o-2", **cups}, left=40 - each, when=f"o-2 and o-3 had each reserved {each} of 40 cups. Repeating ")
 
     lab.hint("Store what each order asked for. If its ID comes back with another item or quantity, use ALREADY_EXISTS.")
     when = "the ID belonged to a different order, and "
-    rpc(lab, "Reserve", {"order_id": "o-1", **cups}, "ALREADY_EXISTS", when)
+    rpc(lab, "Reserve", {"order_id": "o-1", **everything, "item": "cup"}, "ALREADY_EXISTS", when)
     rpc(lab, "Reserve", {"order_id": "o-2", **cups, "quantity": 1}, "ALREADY_EXISTS", when)
     lab.hint(TABLE)
     expect(put(lab, "o-2", {**cups, "quantity": 1}), 409, when=when)
     lab.hint("Neither a repeated order nor a refused one may change `units`.")
-    expect_units(lab, "cup", 16, "two orders had each reserved 12 of 40 cups")
+    expect_units(lab, "cup", 40 - 2 * each, f"two orders had each reserved {each} of 40 cups")
 
     lab.hint("Remember an order only once it has succeeded.")
-    rpc(lab, "Reserve", {"order_id": "o-4", **cups, "quantity": 17}, "FAILED_PRECONDITION")
-    reserve(lab, {"order_id": "o-4", **cups}, left=4, when="stock had refused o-4 for 17 cups, and ")
+    too_many, left = 41 - 2 * each, 40 - 3 * each
+    rpc(lab, "Reserve", {"order_id": "o-4", **cups, "quantity": too_many}, "FAILED_PRECONDITION")
+    reserve(lab, {"order_id": "o-4", **cups}, left=left, when=f"stock had refused o-4 for {too_many} cups, and ")
+
+    lab.hint("Two copies of an order can arrive at once. Await nothing between looking its ID up and storing it.")
+    urls = [f"{ORDERS}/orders/{draw.id('o-')}" for _ in range(3)]
+    # The first ID is used for two different orders.
+    quantities = draw.integers(1, 12, count=4)
+    orders = [("PUT", url, {**cups, "quantity": quantity}) for url, quantity in zip([*urls, urls[0]], quantities)]
+    steps = [*draw.sequence(orders, twice=2), ("GET", f"{ORDERS}/products/cup")]
+    lab.compare(sell_cups, {"left": left, "orders": {}}, steps)
 
 
 @pytest.mark.points(3)
-def test_warehouses(lab):
+def test_warehouses(lab, draw):
     """Callers can choose a warehouse, and get London if they do not"""
     lab.hint("Look the item up in the request's warehouse, and put that warehouse's name into the `Item`.")
     for asked, warehouse, units in [("leeds", "leeds", 3), ("london", "london", 12), ("", "london", 12)]:
@@ -174,7 +188,8 @@ def test_warehouses(lab):
             f"GetItem for a teapot in the warehouse {asked!r} returned {item}, expected {units} units in {warehouse}"
         )
     lab.hint("Use INVALID_ARGUMENT for an unknown warehouse, and NOT_FOUND for an item that a warehouse does not list.")
-    for warehouse, code in [("atlantis", "INVALID_ARGUMENT"), ("leeds", "NOT_FOUND")]:
+    unknown = draw.word()
+    for warehouse, code in [(unknown, "INVALID_ARGUMENT"), ("leeds", "NOT_FOUND")]:
         rpc(lab, "GetItem", {"name": "cup", "warehouse": warehouse}, code)
         rpc(lab, "Reserve", {"order_id": "o-1", "item": "cup", "quantity": 1, "warehouse": warehouse}, code)
 
@@ -189,8 +204,8 @@ def test_warehouses(lab):
     when = "o-4 had reserved 2 teapots without naming a warehouse. Repeating "
     reserve(lab, {"order_id": "o-4", **TEAPOTS, "warehouse": "london"}, left=10, when=when)
     lab.hint(TABLE)
-    expect(lab.get(f"{ORDERS}/products/teapot?warehouse=atlantis"), 422)
-    expect(put(lab, "o-3", {**TEAPOTS, "warehouse": "atlantis"}), 422, when="for the warehouse atlantis, ")
+    expect(lab.get(f"{ORDERS}/products/teapot?warehouse={unknown}"), 422)
+    expect(put(lab, "o-3", {**TEAPOTS, "warehouse": unknown}), 422, when=f"for the warehouse {unknown}, ")
 
 
 @pytest.mark.points(2)
@@ -233,6 +248,24 @@ def test_till(lab):
         for field in messages.get(message, {}).get("field", []):
             old = numbers.get(field["name"], field["number"])
             assert field["number"] == old, f"{message}.{field['name']} has the number {field['number']}, expected {old}"
+
+
+def sell_cups(stock, request):
+    """A model of both endpoints of orders, for London's cups."""
+    reason = f"the stock of cups was {stock['left']}"
+    if request.method == "GET":
+        return 200, {"units": stock["left"]}
+    order, quantity = request.path.removeprefix("/orders/"), request.json["quantity"]
+    if order in stock["orders"]:
+        first, response = stock["orders"][order]
+        reason = f"{order} had been accepted with a quantity of {first}"
+        return (200, response, reason) if quantity == first else (409, reason)
+    if quantity > stock["left"]:
+        return 409, reason
+    stock["left"] -= quantity
+    response = {"id": order, "left": stock["left"]}
+    stock["orders"][order] = (quantity, response)
+    return 200, response, reason
 
 
 def rpc(lab, method, fields, code="OK", when=""):
