@@ -31,13 +31,14 @@ REJECT = "Verify the signature before you do anything else, and raise a 401 unle
 
 @pytest.mark.points(3)
 @pytest.mark.hint(BOOK)
-def test_booking(lab):
+def test_booking(lab, draw):
     """A parcel is booked with Pigeon, and described in the shop's own words"""
     numbers = []
     for order, new, cents in (
         ("o-2", MIA, 820),
-        ("o-3", {"name": "Ben", "postcode": "01067", "grams": 5}, 435),
-        ("o-4", {**MIA, "grams": 20_000}, 1990),
+        (draw.id("o-"), {"name": draw.name(), "postcode": f"0{draw.integer(1000, 9999)}", "grams": 5}, 435),
+        (draw.id("o-"), {"name": draw.name(), "postcode": "10115", "grams": draw.integer(1001, 5000)}, 820),
+        (draw.id("o-"), {**MIA, "grams": 20_000}, 1990),
     ):
         lab.hint(BOOK)
         since = lab.now
@@ -61,7 +62,14 @@ def test_booking(lab):
         )
         numbers.append(parcel["tracking_number"])
     lab.hint("Each order needs an idempotency key of its own. Use its ID.")
-    assert len(set(numbers)) == 3, f"three orders got the tracking numbers {numbers}, expected three different ones"
+    assert len(set(numbers)) == 4, f"four orders got the tracking numbers {numbers}, expected four different ones"
+
+    lab.hint("Take the price from `rate.amount` in Pigeon's response, and pass the string straight to `Decimal`.")
+    cents = draw.integer(100, 9999)
+    body = json.dumps({"shipment_id": draw.id("PGN-"), "rate": {"amount": f"{cents / 100:.2f}", "currency": "EUR"}})
+    with lab.fault("http_abort", httpStatus=201, json=body, **LINK):
+        postage = book(lab, draw.id("o-"))["postage_cents"]
+    assert postage == cents, f"Pigeon charged {cents / 100:.2f} euros, and postage_cents is {postage}, expected {cents}"
 
     lab.hint("Take the API key from the settings. staging runs the same code with another key.")
     number = book(lab, "o-2", shop=STAGING)["tracking_number"]
@@ -87,10 +95,10 @@ def test_booking(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(BOOK)
-def test_errors(lab):
+def test_errors(lab, draw):
     """The customer gets a 422 for their own mistakes, and a 503 for everything else"""
     for change, word, other in (
-        ({"postcode": "99123"}, "postcode", "weight"),
+        ({"postcode": f"99{draw.integer(100, 999)}"}, "postcode", "weight"),
         ({"grams": 20_001}, "weight", "postcode"),
     ):
         lab.hint("Read `error.code` in Pigeon's response, and raise `Undeliverable` with a message of your own.")
@@ -106,7 +114,8 @@ def test_errors(lab):
         expect_own_words(lab, response)
         expect_printed(lab, 400, before)
 
-    for status, code in ((400, "INVALID_REQUEST"), (401, "BAD_API_KEY"), (402, "NO_CREDIT"), (429, "SLOW_DOWN")):
+    documented = ((400, "INVALID_REQUEST"), (401, "BAD_API_KEY"), (402, "NO_CREDIT"), (429, "SLOW_DOWN"))
+    for status, code in (*documented, (draw.choice((400, 403, 409, 422)), draw.word().upper())):
         lab.hint("Only two of Pigeon's codes are the customer's mistake. For any other, raise `CarrierUnavailable`.")
         body = json.dumps({"error": {"code": code, "message": "See contract C-2291."}})
         before = len(lab.logs("orders"))
@@ -154,44 +163,45 @@ def test_errors(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(RECEIVE)
-def test_updates(lab):
+def test_updates(lab, draw):
     """Webhooks update the right parcel, and unfamiliar events are acknowledged"""
     events = []
-    for hour, state in enumerate(STATUSES, start=10):
+    for hour, state in enumerate(draw.shuffled(STATUSES), start=10):
         events.append(event(state, hour))
-        events[-1]["data"]["depot"] = "Leipzig"
+        events[-1]["data"]["depot"] = draw.name()
         accept(lab, f"msg_{hour}", events[-1])
         expect_history(lab, events, f"Pigeon had reported {state}")
 
     lab.hint("Look at `type` first, and then at `state`. If you do not know either, change nothing and return 204.")
     for number, unfamiliar in enumerate((
         {"type": "invoice.created", "timestamp": at(15), "data": {"total": "31.40"}},
-        {**event("PICKED_UP", 15), "type": "return.updated"},
-        event("X_RAYED", 16),
+        {**event("PICKED_UP", 15), "type": f"{draw.word()}.updated"},
+        event(draw.word().upper(), 16),
     )):
         accept(lab, f"msg_{number}", unfamiliar)
         expect_history(lab, events, f"Pigeon had sent {json.dumps(unfamiliar)}")
 
     lab.hint("If `find_parcel` returns `None`, raise a 404, so that Pigeon tries again later.")
-    response = post(lab, *signed(lab, "msg_20", event("POD", 17, "PGN-404")))
+    response = post(lab, *signed(lab, "msg_20", event("POD", 17, draw.id("PGN-4"))))
     assert response.status == 404, f"a webhook about an unknown parcel got {response.summary}, expected 404"
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint(RECEIVE)
-def test_signatures(lab):
+def test_signatures(lab, draw):
     """Only webhooks that Pigeon has signed are accepted"""
     events = [event("PICKED_UP", 10)]
     accept(lab, "msg_1", events[0])
 
     lab.hint(REJECT)
-    body, headers = signed(lab, "msg_2", event("HUB_SCAN", 11))
-    wrong = signed(lab, "msg_2", body, OTHER_SECRET)[1]["webhook-signature"]
+    message_id = draw.id("msg_")
+    body, headers = signed(lab, message_id, event("HUB_SCAN", 11))
+    wrong = signed(lab, message_id, body, OTHER_SECRET)[1]["webhook-signature"]
     earlier = str(int(headers["webhook-timestamp"]) - 1)
     for what, text, change in (
         ("signed with another secret", body, {"webhook-signature": wrong}),
         ("whose body was changed after signing", body.replace("HUB_SCAN", "POD"), {}),
-        ("whose ID was changed after signing", body, {"webhook-id": "msg_3"}),
+        ("whose ID was changed after signing", body, {"webhook-id": draw.id("msg_")}),
         ("whose timestamp was changed after signing", body, {"webhook-timestamp": earlier}),
         ("with half a signature", body, {"webhook-signature": headers["webhook-signature"][:23]}),
         ("with a wrong signature and a known ID", body, {"webhook-id": "msg_1"}),
@@ -227,7 +237,7 @@ def test_signatures(lab):
 
     lab.hint("A rejected webhook must leave no trace. Remember an ID only after you have verified the webhook.")
     events.append(json.loads(body))
-    accept(lab, "msg_2", body)
+    accept(lab, message_id, body)
     expect_history(lab, events, "a genuine webhook had followed a forged one with the same ID")
 
     lab.hint("Sign the bytes from `await request.body()`. Parsing the JSON and writing it out again changes them.")
@@ -251,13 +261,14 @@ def test_signatures(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Compare `webhook-timestamp`, not the event's own `timestamp`, with `time.time()`. Allow 300 s.")
-def test_replays(lab):
+def test_replays(lab, draw):
     """A webhook is accepted only within five minutes of its timestamp"""
     events = [event("PICKED_UP", 10), event("HUB_SCAN", 11)]
     for one, age, what in zip(events, (290, -290), ("signed 290 s ago", "dated 290 s ahead")):
         response = post(lab, *signed(lab, f"msg_{age}", one, age=age))
         assert response.ok, f"a genuine webhook {what} got {response.summary}, expected 204"
-    for age, what in ((310, "signed 310 s ago"), (86_400, "signed a day ago"), (-310, "dated 310 s ahead")):
+    for age in (310, draw.integer(311, 3600), 86_400, -310, -draw.integer(311, 86_400)):
+        what = f"signed {age} s ago" if age > 0 else f"dated {-age} s ahead"
         if age < 0:
             lab.hint("A timestamp in the future would stay valid for longer. Limit both directions, with `abs`.")
         response = post(lab, *signed(lab, f"msg_{age}", event("POD", 12), age=age))
@@ -268,41 +279,43 @@ def test_replays(lab):
 @pytest.mark.points(2)
 @pytest.mark.hint("Keep every `webhook-id` that you have handled. If it comes again, change nothing and return 204.")
 @pytest.mark.races(schedules=2)
-def test_repeats(lab):
+def test_repeats(lab, draw):
     """Each event takes effect once, however often it is sent"""
     events = [event("PICKED_UP", 10), event("HUB_SCAN", 11)]
+    ids = [draw.id("msg_") for _ in range(4)]
     for number in (0, 0, 1, 0):
-        accept(lab, f"msg_{number}", events[number], "that may have been sent before")
+        accept(lab, ids[number], events[number], "that may have been sent before")
         lab.sleep(1)
     expect_history(lab, events, "Pigeon had sent one event three times, and another once")
 
     events.append(event("NOT_HOME", 12))
-    body, headers = signed(lab, "msg_2", events[2])
+    body, headers = signed(lab, ids[2], events[2])
     for response in lab.burst(f"{SHOP}/webhooks/pigeon", times=3, method="POST", body=body, headers=as_json(headers)):
         assert response.ok, f"one of three simultaneous copies of a webhook got {response.summary}, expected 204"
     expect_history(lab, events, "three copies of the third event had arrived at once")
 
     lab.hint("Recognise a repeat by its `webhook-id`. Two different events can look alike.")
     events.append(events[2])
-    accept(lab, "msg_3", events[3])
+    accept(lab, ids[3], events[3])
     expect_history(lab, events, "a fourth event had arrived, like the third but with its own ID")
 
     lab.hint("Pigeon retries for three days, so keep the IDs for at least that long.")
     lab.arm("clock_jump", to="orders", offset=70 * 3600 * 1000)
     lab.sleep(2)
-    accept(lab, "msg_0", events[0], "that was retried after 70 hours")
+    accept(lab, ids[0], events[0], "that was retried after 70 hours")
     expect_history(lab, events, "the first event had been retried after 70 hours")
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Sort the history by `at`, as datetimes, and take the parcel's status from its last entry.")
-def test_any_order(lab):
+def test_any_order(lab, draw):
     """The history is in order, however the events arrive"""
     # As strings, these timestamps sort the wrong way round.
     abroad = {**event("NOT_HOME", 12), "timestamp": "2025-06-02T14:00:00+02:00"}
     journey = [event("PICKED_UP", 10), abroad, event("HUB_SCAN", 13), event("POD", 15), event("HUB_SCAN", 14)]
     arrived = []
-    for number in (2, 1, 3, 0, 4):
+    # The last to arrive is always older than the delivery.
+    for number in (*draw.shuffled(range(4)), 4):
         arrived.append(journey[number])
         accept(lab, f"msg_{number}", journey[number])
         if len(track(lab)["history"]) < len(arrived):
