@@ -44,9 +44,9 @@ LAST = (
 
 @pytest.mark.points(3)
 @pytest.mark.hint(QUEUE)
-def test_at_once(lab):
+def test_at_once(lab, draw):
     """Customers get a response at once, and their email a moment later"""
-    items = {"c-1": "teapot", "c-2": "cup", "c-3": "kettle"}
+    items = {draw.id("c-"): item for item in draw.shuffled(["teapot", "cup", draw.word()])}
     for number, (name, item) in enumerate(items.items(), 1):
         lab.hint(QUEUE)
         response = place(lab, name, item)
@@ -60,8 +60,8 @@ def test_at_once(lab):
         assert stored(lab) == number, f"{name} got a 201, and GET /orders counts {stored(lab)}, expected {number}"
     lab.hint(QUEUE)
     lab.sleep(3)
-    assert sorted(mails(lab)) == list(items), (
-        f"c-1, c-2 and c-3 ordered, and 3 s later emails had gone to {listed(mails(lab))}, expected one to each"
+    assert sorted(mails(lab)) == sorted(items), (
+        f"{listed(items)} ordered, and 3 s later emails had gone to {listed(mails(lab))}, expected one to each"
     )
     lab.hint("Put the order itself on the queue, and pass the worker's `get` result to `confirm`.")
     for name, mail in zip(mails(lab), lab.get(MAILS).json()["mails"]):
@@ -70,23 +70,25 @@ def test_at_once(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(LOOP)
-def test_bad_address(lab):
+def test_bad_address(lab, draw):
     """One bad address does not stop the other emails"""
-    expect_placed(place(lab, "c-1"))
+    first, bad, second = draw.id("c-"), draw.word(), draw.id("c-")
+    expect_placed(place(lab, first))
     lab.sleep(1)
     usual = set(printed(lab))
-    lab.post(ORDERS, json={"item": "teapot", "mail": "nowhere"})
+    lab.post(ORDERS, json={"item": "teapot", "mail": bad})
     lab.sleep(2)
-    expect_placed(place(lab, "c-2"))
+    expect_placed(place(lab, second))
     lab.sleep(3)
     if refused_mails(lab) > 1:
         lab.hint(AGAIN)
-    assert mails(lab) == ["c-1", "c-2"], (
-        f"c-1 ordered, then a customer with a bad address, then c-2; emails went to {listed(mails(lab))}, "
-        "expected c-1, c-2"
+    assert mails(lab) == [first, second], (
+        f"{first} ordered, then a customer with the bad address `{bad}`, then {second}; emails went to "
+        f"{listed(mails(lab))}, expected {first}, {second}"
     )
     lab.hint(LOG)
-    assert set(printed(lab)) - usual, "the email to a bad address failed, and orders logged no error, expected one"
+    logged = {line.replace(bad, "") for line in printed(lab)} - usual
+    assert logged, f"the email to the bad address `{bad}` failed, and orders logged no error, expected one"
 
 
 @pytest.mark.points(3)
@@ -213,17 +215,18 @@ def test_stop(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(DONE)
-def test_stop_after_an_error(lab):
+def test_stop_after_an_error(lab, draw):
     """A failed email does not prevent a graceful shutdown"""
-    lab.post(ORDERS, json={"item": "cup", "mail": "nowhere"})
+    last = draw.id("c-")
+    lab.post(ORDERS, json={"item": "cup", "mail": draw.word()})
     lab.sleep(1)
     with lab.fault("down", from_="orders", to="post"):
         place(lab, "c-1")
         lab.sleep(1)
     lab.sleep(10)
     expect_placed(place(lab, "c-2"))
-    lab.post(ORDERS, json={"item": "cup", "mail": "nowhere"})
-    expect_placed(place(lab, "c-3"))
+    lab.post(ORDERS, json={"item": "cup", "mail": draw.word()})
+    expect_placed(place(lab, last))
     start = lab.now
     lab.stop("orders")
     took = lab.now - start
@@ -231,8 +234,9 @@ def test_stop_after_an_error(lab):
         f"some emails failed, then orders was stopped. It was killed after {took:.0f} s, expected it to exit by itself"
     )
     lab.hint(f"The worker must carry on after a failed email, during a shutdown too. {JOIN}")
-    assert "c-3" in mails(lab), (
-        "orders was stopped while the email to c-3 was waiting behind a bad address; it was never sent, expected one"
+    assert last in mails(lab), (
+        f"orders was stopped while the email to {last} was waiting behind a bad address; it was never sent, "
+        "expected one"
     )
 
 
@@ -259,7 +263,7 @@ def waiting(lab):
 def printed(lab):
     """The lines that orders has printed, apart from its access log, with addresses and numbers removed."""
     lines = [line for line in lab.logs("orders").splitlines() if line and ' HTTP/1.1" ' not in line]
-    return [re.sub(r"[\w-]+@example\.com|nowhere|\d+", "", line) for line in lines]
+    return [re.sub(r"[\w-]+@example\.com|\d+", "", line) for line in lines]
 
 
 def refused_mails(lab):
