@@ -53,14 +53,17 @@ AWAIT = (
 
 @pytest.mark.points(1)
 @pytest.mark.hint("Each event adds its price times its number of pieces to the customer's balance.")
-def test_counts(lab):
+def test_counts(lab, draw):
     """Customers owe the price of what they ordered"""
-    publish(lab, event("e-1", pieces=2))
-    publish(lab, event("e-2", customer="c-2", item="cup"))
-    publish(lab, event("e-3"))
+    first, second = draw.id("c-"), draw.id("c-")
+    teapots, cups = draw.integer(2, 9), draw.integer(2, 40)
+    # These order IDs do not all share a partition.
+    publish(lab, event(draw.id("e-"), first, pieces=teapots, order="o-1"))
+    publish(lab, event(draw.id("e-"), second, item="cup", pieces=cups, order="o-2"))
+    publish(lab, event(draw.id("e-"), first, order="o-3"))
     settle(lab)
-    expect_owed(lab, "c-1", 3 * TEAPOT, "three teapots were bought in two orders")
-    expect_owed(lab, "c-2", 12, "one cup was ordered")
+    expect_owed(lab, first, (teapots + 1) * TEAPOT, f"{teapots + 1} teapots were bought in two orders")
+    expect_owed(lab, second, cups * 12, f"{cups} cups were ordered")
     lab.hint(UNCOMMITTED)
     expect_committed(lab, "billing has handled three events")
 
@@ -116,45 +119,50 @@ def test_read_again(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(PLACE)
-def test_published_twice(lab):
+def test_published_twice(lab, draw):
     """An event that is in the topic twice is billed once"""
-    publish(lab, event("e-1"), times=2)
+    customer, other, known, order = draw.id("c-"), draw.id("c-"), draw.id("e-"), draw.id("o-")
+    days, cups = draw.integer(40, 400), draw.integer(12, 14)
+    teapot = event(known, customer, order=order)
+    publish(lab, teapot, times=2)
     settle(lab)
-    expect_owed(lab, "c-1", TEAPOT, "one event was published twice, with the same ID")
+    expect_owed(lab, customer, TEAPOT, "one event was published twice, with the same ID")
     lab.hint(CARRY_ON)
     expect_committed(lab, "one event was published twice")
-    lab.arm("clock_jump", offset=40 * DAY_MS, to="billing")
-    for number in range(2, 14):
-        publish(lab, event(f"e-{number}", item="cup", order="o-e-1"))
+    lab.arm("clock_jump", offset=days * DAY_MS, to="billing")
+    for _ in range(cups):
+        publish(lab, event(draw.id("e-"), customer, item="cup", order=order))
     settle(lab)
     if lag(lab) == 0:
         lab.hint(ORDER)
-    expect_owed(lab, "c-1", TEAPOT + 12 * 12, "a teapot's event was published twice, followed by twelve for cups")
-    publish(lab, event("e-1"))
+    owed = TEAPOT + cups * 12
+    expect_owed(lab, customer, owed, f"a teapot's event was published twice, followed by {cups} for cups")
+    publish(lab, teapot)
     settle(lab)
     lab.hint("A duplicate can arrive long after the original. Keep the ID of every event, not just the latest ones.")
-    expect_owed(lab, "c-1", TEAPOT + 12 * 12, "a teapot's event was published again, 40 days and 12 events later")
-    publish(lab, event("e-1", customer="c-2", item="cup", order="o-2"))
+    expect_owed(lab, customer, owed, f"a teapot's event was published again, {days} days and {cups} events later")
+    publish(lab, event(known, other, item="cup", order=draw.id("o-")))
     settle(lab)
     lab.hint("The `id` alone identifies an event. Do not compare its other fields.")
-    expect_owed(lab, "c-2", 0, "an event arrived with a known ID, but with another customer, item and order")
+    expect_owed(lab, other, 0, "an event arrived with a known ID, but with another customer, item and order")
 
 
 @pytest.mark.points(1)
 @pytest.mark.hint(ORDER)
-def test_two_events_of_one_order(lab):
+def test_two_events_of_one_order(lab, draw):
     """Separate events about the same order all count"""
-    publish(lab, event("e-1", order="o-1"))
+    order = draw.id("o-")
+    publish(lab, event(draw.id("e-"), order=order))
     # These IDs differ in a single character, in the middle.
-    for number in (2, 3):
-        publish(lab, event(f"7c9e6679-7425-40d{number}-944b-e07fc1f90ae7", order="o-1", item="cup"))
+    for number in draw.sample(range(10), 2):
+        publish(lab, event(f"7c9e6679-7425-40d{number}-944b-e07fc1f90ae7", order=order, item="cup"))
     settle(lab)
     expect_owed(lab, "c-1", TEAPOT + 24, "a teapot was ordered, and two more events each added a cup to that order")
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint(DROPPED)
-def test_prices_fail(lab):
+def test_prices_fail(lab, draw):
     """However prices fails, orders wait and are billed once it recovers"""
     with lab.fault("http_abort", httpStatus=503, path="/prices/cup", to="prices"):
         # They share a partition. The first three succeed, so a batching consumer gets the cup together with a teapot.
@@ -191,8 +199,9 @@ def test_prices_fail(lab):
     lab.hint(f"{DROPPED} Keep the pause at a second, however long the outage lasts.")
     outage = "prices returned 503 for 20 s, did not respond for 7 s, was down for 80 s, and recovered 8 s ago"
     expect_owed(lab, "c-1", 4 * TEAPOT + 12, outage)
-    for failure in lab.every_failure("billing", to="prices", ways=["refused", "reset", "silent", 400, 404, 429, 500]):
-        customer, since = f"later-{failure.number}", lab.now
+    statuses = [draw.choice([400, 401, 403, 409, 422]), 404, 429, draw.choice([500, 502, 504])]
+    for failure in lab.every_failure("billing", to="prices", ways=["refused", "reset", "silent", *statuses]):
+        customer, since = draw.id("c-"), lab.now
         with failure:
             publish(lab, event(f"e-{customer}", customer, item="kettle"))
             lab.sleep(0.5)

@@ -3,13 +3,12 @@
 import asyncio
 import json
 import os
-from collections.abc import Iterator
 from contextlib import asynccontextmanager
-from typing import Annotated
 
 import httpx2
 from aiokafka import AIOKafkaConsumer
-from fastapi import Depends, FastAPI
+from fastapi import FastAPI
+from sqlalchemy.exc import SQLAlchemyError
 from sqlmodel import Field, Session, SQLModel, create_engine
 
 TOPIC = "orders"
@@ -27,14 +26,6 @@ class Billed(SQLModel, table=True):
 
 # On a volume, so the data survives a crash.
 engine = create_engine("sqlite:////data/billing.db")
-
-
-def get_session() -> Iterator[Session]:
-    with Session(engine) as session:
-        yield session
-
-
-SessionDep = Annotated[Session, Depends(get_session)]
 
 
 @asynccontextmanager
@@ -55,8 +46,10 @@ async def health() -> dict:
 
 
 @app.get("/accounts/{customer}")
-def show(customer: str, session: SessionDep) -> Account:
-    return session.get(Account, customer) or Account(customer=customer)
+def show(customer: str) -> Account:
+    # Closing the session here frees its connection for the next request.
+    with Session(engine) as session:
+        return session.get(Account, customer) or Account(customer=customer)
 
 
 async def read(prices: httpx2.AsyncClient) -> None:
@@ -80,8 +73,8 @@ async def bill_with_retry(prices: httpx2.AsyncClient, event: dict) -> None:
     while True:
         try:
             return await bill(prices, event)
-        except httpx2.HTTPError as error:
-            print(f"no price yet for order {event['order']}: {error!r}")
+        except (httpx2.HTTPError, SQLAlchemyError) as error:
+            print(f"cannot bill order {event['order']} yet: {error!r}")
             await asyncio.sleep(1)
 
 

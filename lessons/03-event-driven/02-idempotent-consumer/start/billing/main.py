@@ -3,13 +3,11 @@
 import asyncio
 import json
 import os
-from collections.abc import Iterator
 from contextlib import asynccontextmanager
-from typing import Annotated
 
 import httpx2
 from aiokafka import AIOKafkaConsumer
-from fastapi import Depends, FastAPI
+from fastapi import FastAPI
 from sqlmodel import Field, Session, SQLModel, create_engine
 
 TOPIC = "orders"
@@ -23,14 +21,6 @@ class Account(SQLModel, table=True):
 
 # On a volume, so the data survives a crash.
 engine = create_engine("sqlite:////data/billing.db")
-
-
-def get_session() -> Iterator[Session]:
-    with Session(engine) as session:
-        yield session
-
-
-SessionDep = Annotated[Session, Depends(get_session)]
 
 
 @asynccontextmanager
@@ -51,8 +41,10 @@ async def health() -> dict:
 
 
 @app.get("/accounts/{customer}")
-def show(customer: str, session: SessionDep) -> Account:
-    return session.get(Account, customer) or Account(customer=customer)
+def show(customer: str) -> Account:
+    # Closing the session here frees its connection for the next request.
+    with Session(engine) as session:
+        return session.get(Account, customer) or Account(customer=customer)
 
 
 async def read(prices: httpx2.AsyncClient) -> None:
