@@ -5,8 +5,7 @@ import json
 import pytest
 
 ATTEMPTS = 4
-# Not JSON, JSON that lacks a field, and JSON that is not an object.
-POISON = ["no json at all", '{"order": "o-7"}', '{"to": "c-7@example.com"}', '["order", "to"]', "null"]
+TRY_LATER = (408, 429)
 # `json.loads` takes these bytes for UTF-16, and cannot decode them.
 BINARY = "\x00\x01\x02\x03\x04"
 # The message properties that a client sets by itself. The log lists them among the headers.
@@ -41,7 +40,7 @@ ENDLESS = (
 )
 NO_IS_NO = (
     "A request that got a 422 will get a 422 every time, so move the message to `mails.dead` at once. Retry only after "
-    "a 5xx or no response."
+    "a 5xx, a 408, a 429 or no response."
 )
 FORGETS = "A count in memory is lost when the process ends. RabbitMQ keeps one in the message's own header, x-death."
 FRESH = (
@@ -57,6 +56,7 @@ DURABLE = (
     "(delivery_mode=PERSISTENT)."
 )
 ALL_5XX = "Any 5xx is worth a retry, not only a 503. In HTTPX2, `response.is_server_error` covers them all."
+NOT_NOW = '408 and 429 mean "try later". Unlike the other 4xx statuses, they are worth a retry.'
 NO_RESPONSE = (
     "A refused connection, a broken connection and a timeout each raise their own exception, and none is an "
     "HTTPStatusError. `httpx2.HTTPError` covers them all, and all are worth a retry."
@@ -71,13 +71,16 @@ UNSETTLED = "Settle every message exactly once: acknowledge it when it is sent o
 
 @pytest.mark.points(3)
 @pytest.mark.hint(BLOCKED)
-def test_poison(lab):
+def test_poison(lab, draw):
     """A poison message goes to the dead-letter queue, and does not hold up the others"""
-    for body in POISON:
+    # Not JSON, JSON that lacks a field, and JSON that is not an object.
+    incomplete = [{"order": draw.id("o-")}, {"to": f"{draw.word()}@example.com"}]
+    poison = [f"no json {draw.word()}", *map(json.dumps, incomplete), json.dumps(["order", "to", draw.word()]), "null"]
+    for body in poison:
         lab.publish("rabbitmq", "mails", body)
     publish(lab, 1)
     lab.sleep(2)
-    if 0 < dead(lab) < len(POISON):
+    if 0 < dead(lab) < len(poison):
         lab.hint(NO_ORDER)
     expect_sent(lab, [1], "an email was queued behind five messages that are not orders")
     lab.hint(DROPPED)
@@ -88,9 +91,9 @@ def test_poison(lab):
     lab.hint(NO_TEXT)
     expect_sent(lab, [1, 2], "a second email was queued behind a message with binary data")
     expect_dead(lab, 6, "a sixth poison message contained binary data")
-    for body in ("", "7", '"order to"', "a long line " * 500):
+    for body in ("", str(draw.integer(0, 999)), '"order to"', f"{draw.word()} line " * 500):
         lab.publish("rabbitmq", "mails", body)
-    lab.publish("rabbitmq", "mails", json={**mail(3), "wrapped": True})
+    lab.publish("rabbitmq", "mails", json={**mail(3), draw.word(): True})
     lab.sleep(0.5)
     lab.hint(f"{NO_ORDER} An order with an extra field is still an order.")
     when = "an empty message, a number, a string and a long text were followed by an order with an extra field"
@@ -104,7 +107,7 @@ def test_poison(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(RETRY)
-def test_gets_over_it(lab):
+def test_gets_over_it(lab, draw):
     """After a transient failure, an email is sent in the end, and the next one does not wait for it"""
     mood(lab, 1, status=503, times=3)
     publish(lab, 1)
@@ -119,10 +122,11 @@ def test_gets_over_it(lab):
     pauses = [later - earlier for earlier, later in zip(at, at[1:])]
     lab.hint("`x-message-ttl` is in milliseconds, so one second is 1000.")
     assert 0.5 <= min(pauses) and max(pauses) <= 1.9, (
-        f"post returned 503, and mailer retried after {', '.join(f'{one:.2f} s' for one in pauses)}, expected about 1 s"
+        f"post returned 503, and mailer retried after {', '.join(f'{pause:.2f} s' for pause in pauses)}, "
+        "expected about 1 s"
     )
     done = [2, 1]
-    ways = ["refused", "reset", "silent", 500, 501, 502, 504, "silent"]
+    ways = ["refused", "reset", "silent", 500, *draw.sample([501, 502, 504, 505, 507], 2), *TRY_LATER, "silent"]
     for failure in lab.every_failure("mailer", to="post", ways=ways):
         done.append(10 + failure.number)
         if failure.number == len(ways):
@@ -133,7 +137,7 @@ def test_gets_over_it(lab):
             # HTTPX2 gives up after 5 s.
             lab.sleep(5.5 if failure.way == "silent" else 0.5)
         lab.sleep(4)
-        lab.hint(ALL_5XX if isinstance(failure.way, int) else NO_RESPONSE)
+        lab.hint(NOT_NOW if failure.way in TRY_LATER else ALL_5XX if isinstance(failure.way, int) else NO_RESPONSE)
         expect_sent(lab, done, "one attempt at the latest email failed, and post has been healthy for 4 s since")
     lab.hint("An email that was sent is not a dead letter. Give up only after the fourth attempt has failed.")
     expect_dead(lab, 0, "every email was sent in the end")
@@ -173,19 +177,19 @@ def test_gives_up(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(NO_IS_NO)
-def test_a_no_is_a_no(lab):
+def test_a_no_is_a_no(lab, draw):
     """An email that post refuses with a 4xx is not retried"""
     # Parsing this body and serialising it again would change it.
-    lab.publish("rabbitmq", "mails", '{"to":"nowhere",  "order": "o-1"}')
+    lab.publish("rabbitmq", "mails", f'{{"to":"{draw.word()}",  "order": "o-1"}}')
     lab.sleep(5)
     made = len(attempts(lab, None))
     assert made == 1, f"post returned 422, and mailer made {made} attempts, expected 1"
-    statuses = [400, 401, 403, 404, 409, 410, 451]
+    statuses = [400, 401, 403, 404, 409, *draw.sample([402, 405, 406, 410, 412, 413, 415, 431, 451], 2)]
     for status in statuses:
         mood(lab, status, status=status)
         publish(lab, status)
     lab.sleep(5)
-    lab.hint("Other 4xx statuses are permanent too, not only a 422. In HTTPX2, use `response.is_client_error`.")
+    lab.hint("Every 4xx but 408 and 429 is permanent, not only a 422. HTTPX2 has `response.is_client_error`.")
     for status in statuses:
         made = len(attempts(lab, status))
         assert made == 1, f"post returned {status}, and mailer made {made} attempts, expected 1"
@@ -198,23 +202,25 @@ def test_a_no_is_a_no(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(FORGETS)
-def test_counts_on(lab):
+def test_counts_on(lab, draw):
     """The count of attempts survives a restart of mailer"""
-    mood(lab, 1, status=503)
-    publish(lab, 1)
-    lab.wait(lambda: len(attempts(lab, 1)) >= 2, within=10)
+    customer, before = draw.integer(1, 99_999), draw.integer(1, ATTEMPTS - 1)
+    mood(lab, customer, status=503)
+    publish(lab, customer)
+    lab.wait(lambda: len(attempts(lab, customer)) >= before, within=10)
     lab.sleep(0.1)
     restart(lab, "mailer")
     lab.sleep(20)
-    made = len(attempts(lab, 1))
+    made = len(attempts(lab, customer))
     assert made == ATTEMPTS, (
-        f"mailer crashed after two attempts and restarted; 20 s later it had made {made}, expected {ATTEMPTS} in all"
+        f"mailer crashed after attempt {before} and restarted; 20 s later it had made {made}, "
+        f"expected {ATTEMPTS} in all"
     )
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint("`POST /dead/replay` moves every message from `mails.dead` back to `mails`, and returns 200.")
-def test_replay(lab):
+def test_replay(lab, draw):
     """A replay gives each dead letter four new attempts"""
     response = lab.post(REPLAY, timeout=2)
     assert response.status == 200, f"with no dead letters, POST /dead/replay got {response.summary}, expected 200"
@@ -246,26 +252,30 @@ def test_replay(lab):
         "the replay acknowledged a dead letter before its copy was in mails, expected the opposite order"
     )
     lab.publish("rabbitmq", "mails", "no json at all")
-    for n in range(3, 15):
+    refused = draw.integer(12, 14)
+    for n in range(3, 3 + refused):
         mood(lab, n, status=422)
         publish(lab, n)
     lab.sleep(3)
     lab.hint(NO_IS_NO)
-    expect_dead(lab, 13, "one message was not JSON, and post returned 422 for twelve")
+    expect_dead(lab, refused + 1, f"one message was not JSON, and post returned 422 for {refused}")
     since = len(attempts(lab, None))
     response = lab.post(REPLAY, timeout=2)
     lab.sleep(3)
     again = len(attempts(lab, None)) - since
-    seen = f"twelve emails that post always refuses were replayed once, and mailer made {again} attempts, expected 12"
+    seen = (
+        f"{refused} emails that post always refuses were replayed once, and mailer made {again} attempts, "
+        f"expected {refused}"
+    )
     lab.hint(ENDLESS_REPLAY)
-    assert again <= 12, seen
+    assert again <= refused, seen
     lab.hint("The replay does not need to understand the messages. Publish each body as it is, even if it is not JSON.")
     assert response.status == 200, (
-        f"one of 13 dead letters was not JSON, and POST /dead/replay got {response.summary}, expected 200"
+        f"one of {refused + 1} dead letters was not JSON, and POST /dead/replay got {response.summary}, expected 200"
     )
     lab.hint("`POST /dead/replay` moves every message in `mails.dead`, however many there are.")
-    assert again == 12, seen
-    expect_dead(lab, 13, "13 messages were replayed and failed again")
+    assert again == refused, seen
+    expect_dead(lab, refused + 1, f"{refused + 1} messages were replayed and failed again")
 
 
 @pytest.mark.points(2)

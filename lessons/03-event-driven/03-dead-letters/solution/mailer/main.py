@@ -12,6 +12,8 @@ from pydantic import BaseModel, ValidationError
 # The number of attempts per email, and the pause between them.
 ATTEMPTS = 4
 PAUSE_MS = 1000
+# These two statuses are 4xx, but not permanent.
+TRY_LATER = {408, 429}
 
 # Messages rejected from `mails` go to `mails.retry`, which has no consumer.
 # They expire there, and return to `mails`.
@@ -39,9 +41,9 @@ class Refused(Exception):
 async def lifespan(app: FastAPI):
     async with (
         await aio_pika.connect_robust(os.environ["AMQP_URL"]) as connection,
-        httpx2.AsyncClient(base_url=os.environ["POST_URL"]) as post,
+        httpx2.AsyncClient(base_url=os.environ["POST_URL"]) as client,
     ):
-        app.state.post = post
+        app.state.client = client
         app.state.channel = channel = await connection.channel()
         # Receive one unacknowledged message at a time.
         await channel.set_qos(prefetch_count=1)
@@ -96,11 +98,11 @@ async def handle(message: AbstractIncomingMessage) -> None:
 
 
 async def send(mail: Mail) -> None:
-    response = await app.state.post.post(
+    response = await app.state.client.post(
         "/mails",
         json={"to": mail.to, "text": f"Thank you for order {mail.order}."},
     )
-    if response.is_client_error:
+    if response.is_client_error and response.status_code not in TRY_LATER:
         raise Refused(response.text)
     response.raise_for_status()
 

@@ -15,9 +15,9 @@ from fastapi import FastAPI
 async def lifespan(app: FastAPI):
     async with (
         await aio_pika.connect_robust(os.environ["AMQP_URL"]) as connection,
-        httpx2.AsyncClient(base_url=os.environ["POST_URL"]) as post,
+        httpx2.AsyncClient(base_url=os.environ["POST_URL"]) as client,
     ):
-        app.state.post = post
+        app.state.client = client
         app.state.channel = await connection.channel()
         # Receive one unacknowledged message at a time.
         await app.state.channel.set_qos(prefetch_count=1)
@@ -46,7 +46,7 @@ async def handle(message: AbstractIncomingMessage) -> None:
 
 
 async def send(mail: dict) -> None:
-    response = await app.state.post.post(
+    response = await app.state.client.post(
         "/mails",
         json={
             "to": mail["to"],

@@ -15,9 +15,9 @@ from fastapi import FastAPI
 async def lifespan(app: FastAPI):
     async with (
         await aio_pika.connect_robust(os.environ["AMQP_URL"]) as connection,
-        httpx2.AsyncClient(base_url=os.environ["POST_URL"]) as post,
+        httpx2.AsyncClient(base_url=os.environ["POST_URL"]) as client,
     ):
-        app.state.post = post
+        app.state.client = client
         app.state.channel = await connection.channel()
         # Receive one unacknowledged message at a time.
         await app.state.channel.set_qos(prefetch_count=1)
@@ -85,13 +85,13 @@ async def handle(message: AbstractIncomingMessage) -> None:
         await give_up(message, f"unreadable: {error!r}")
         return
     try:
-        response = await app.state.post.post("/mails", json=body)
+        response = await app.state.client.post("/mails", json=body)
     except httpx2.HTTPError as error:
         await try_later(message, repr(error))
         return
     if response.is_success:
         await message.ack()
-    elif response.is_client_error:
+    elif response.is_client_error and response.status_code not in (408, 429):
         await give_up(message, f"refused: {response.status_code}")
     else:
         await try_later(message, f"post returned {response.status_code}")
