@@ -48,9 +48,9 @@ OTHERS = (
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Every order that got a 201 must be packed once. Have the relay poll several times a second.")
-def test_ships_each_order(lab):
+def test_ships_each_order(lab, draw):
     """Each order's event is published promptly, and its item is packed"""
-    items = {f"o-{n}": item for n, item in enumerate(["teapot", "cup", "kettle", "cup", "teapot"])}
+    items = {draw.id("o-"): item for item in draw.shuffled(["teapot", "cup", "kettle", "cup", draw.word()])}
     for order, item in items.items():
         response = place(lab, order, item)
         expect_placed(response)
@@ -61,9 +61,9 @@ def test_ships_each_order(lab):
         lab.sleep(0.3)
     lab.sleep(2)
     found = sorted((parcel["order"], parcel["item"]) for parcel in parcels(lab))
-    assert found == list(items.items()), (
+    assert found == sorted(items.items()), (
         f"five orders were placed, the last one 2 s ago, and shipping has packed {contents(found)}, "
-        f"expected {contents(items.items())}"
+        f"expected {contents(sorted(items.items()))}"
     )
     # The second order arrives just after a round of the relay, so it waits for a full pause.
     for order in ("o-5", "o-6"):
@@ -72,7 +72,7 @@ def test_ships_each_order(lab):
         sent = lab.wait(lambda: len(lab.messages("kafka", TOPIC)) > before, within=0.7)
         assert sent, f"{order} was placed 0.7 s ago, and its event is not in the topic, expected a poll every 0.1 s"
     lab.sleep(4)
-    rush = [f"rush-{n}" for n in range(12)]
+    rush = [draw.id("o-") for _ in range(12)]
     for order in rush:
         expect_placed(place(lab, order))
     lab.hint("In each round, publish every event in the outbox. Keep polling at the same pace when it is empty.")
@@ -86,29 +86,31 @@ def test_ships_each_order(lab):
 @pytest.mark.points(1)
 @pytest.mark.hint(INVENTED)
 @pytest.mark.races(schedules=2)
-def test_refuses(lab):
+def test_refuses(lab, draw):
     """A rejected order leaves no event behind"""
-    expect_placed(place(lab, "o-1", "teapot"))
-    again = place(lab, "o-1", "cup")
-    assert again.status == 409, f"o-1 already existed, and a second PUT got {again.summary}, expected 409"
+    known, contested = draw.id("o-"), draw.id("o-")
+    expect_placed(place(lab, known, "teapot"))
+    again = place(lab, known, "cup")
+    assert again.status == 409, f"{known} already existed, and a second PUT got {again.summary}, expected 409"
     lab.sleep(7)
     found = [parcel["item"] for parcel in parcels(lab)]
     assert found == ["teapot"], (
-        f"o-1 was a teapot, and a second PUT with a cup was rejected; shipping packed {', '.join(found) or 'nothing'}, "
-        "expected one teapot"
+        f"{known} was a teapot, and a second PUT with a cup was rejected; shipping packed "
+        f"{', '.join(found) or 'nothing'}, expected one teapot"
     )
     lab.hint("A known ID gets a 409 and changes nothing, even after its event has left the outbox.")
-    again = place(lab, "o-1", "teapot")
-    assert again.status == 409, f"the PUT of o-1 was repeated 7 s later, and got {again.summary}, expected 409"
+    again = place(lab, known, "teapot")
+    assert again.status == 409, f"the PUT of {known} was repeated 7 s later, and got {again.summary}, expected 409"
     found = [order["item"] for order in lab.get(ORDERS).json()["orders"]]
-    assert found == ["teapot"], f"o-1 was a teapot, and after two rejected PUTs, orders has {found}, expected a teapot"
-    responses = lab.burst(f"{ORDERS}/o-2", times=3, method="PUT", json={"item": "cup"})
+    assert found == ["teapot"], f"{known} was a teapot; after two rejected PUTs, orders has {found}, expected a teapot"
+    responses = lab.burst(f"{ORDERS}/{contested}", times=3, method="PUT", json={"item": "cup"})
     statuses = sorted(response.status for response in responses)
     lab.hint("Two requests can both find that an ID is free. Let the primary key decide, and catch `IntegrityError`.")
-    assert statuses == [201, 409, 409], f"three simultaneous PUTs of o-2 got {statuses}, expected [201, 409, 409]"
+    assert statuses == [201, 409, 409], f"three PUTs of {contested} at once got {statuses}, expected [201, 409, 409]"
     lab.sleep(2)
     lab.hint(INVENTED)
-    assert packed(lab, "o-2") == 1, f"o-2 was accepted once, and {packed(lab, 'o-2')} parcels were packed, expected 1"
+    count = packed(lab, contested)
+    assert count == 1, f"{contested} was accepted once, and {count} parcels were packed, expected 1"
 
 
 @pytest.mark.points(6)
@@ -189,13 +191,14 @@ def test_without_kafka(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(LOST)
-def test_killed_without_kafka(lab):
+def test_killed_without_kafka(lab, draw):
     """No event is lost when orders crashes while Kafka is unreachable"""
+    waiting = draw.integer(2, 4)
     expect_placed(place(lab, "o-0"))
     lab.sleep(1)
     with lab.fault("down", from_="orders", to="kafka"):
-        for n in (1, 2):
-            place(lab, f"o-{n}", timeout=2)
+        for _ in range(waiting):
+            place(lab, draw.id("o-"), timeout=2)
         lab.sleep(3)
         lab.crash("orders")
     lab.restart("orders")
@@ -204,25 +207,30 @@ def test_killed_without_kafka(lab):
     lab.wait(lambda: len(parcels(lab)) >= stored, within=10, every=1)
     count = len(parcels(lab))
     assert count == stored, (
-        "two orders were placed while Kafka was unreachable, then orders was killed and restarted; "
+        f"{waiting} orders were placed while Kafka was unreachable, then orders was killed and restarted; "
         f"{stored} orders are stored, but 10 s later {count} were packed, expected {stored}"
     )
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint(REPEATS)
-def test_tells_once(lab):
+def test_tells_once(lab, draw):
     """When nothing fails, each order has exactly one event, keyed by its ID"""
-    for n in range(3):
-        expect_placed(place(lab, f"o-{n}"))
+    count = draw.integer(2, 4)
+    for _ in range(count):
+        expect_placed(place(lab, draw.id("o-")))
     lab.sleep(5)
     sent = len(lab.messages("kafka", TOPIC))
-    assert sent == 3, f"three orders were placed and nothing failed; 5 s later the topic had {sent} events, expected 3"
+    assert sent == count, (
+        f"{count} orders were placed and nothing failed; 5 s later the topic had {sent} events, expected {count}"
+    )
     lab.restart("orders")
     lab.wait_ready("orders")
     lab.sleep(2)
     sent = len(lab.messages("kafka", TOPIC))
-    assert sent == 3, f"three events were confirmed, then orders restarted, and the topic now has {sent}, expected 3"
+    assert sent == count, (
+        f"{count} events were confirmed, then orders restarted, and the topic now has {sent}, expected {count}"
+    )
     lab.hint(KEY)
     for event in lab.messages("kafka", TOPIC):
         order = json.loads(event.body.text)["order"]

@@ -3,15 +3,13 @@
 import asyncio
 import json
 import os
-from collections.abc import Iterator
 from contextlib import asynccontextmanager
-from typing import Annotated
 from uuid import uuid4
 
 from aiokafka import AIOKafkaProducer
 from aiokafka.errors import KafkaError
-from fastapi import Depends, FastAPI, HTTPException
-from sqlalchemy.exc import IntegrityError
+from fastapi import FastAPI, HTTPException
+from sqlalchemy.exc import IntegrityError, SQLAlchemyError
 from sqlmodel import Field, Session, SQLModel, create_engine, select
 
 TOPIC = "orders"
@@ -38,14 +36,6 @@ class Outbox(SQLModel, table=True):
 engine = create_engine("sqlite:////data/orders.db")
 
 
-def get_session() -> Iterator[Session]:
-    with Session(engine) as session:
-        yield session
-
-
-SessionDep = Annotated[Session, Depends(get_session)]
-
-
 @asynccontextmanager
 async def lifespan(app: FastAPI):
     SQLModel.metadata.create_all(engine)
@@ -66,19 +56,24 @@ async def health() -> dict:
 
 
 @app.get("/orders")
-def show(session: SessionDep) -> dict[str, list[Order]]:
-    return {"orders": session.exec(select(Order)).all()}
+def show() -> dict[str, list[Order]]:
+    # Closing the session here frees its connection for the next request.
+    with Session(engine) as session:
+        return {"orders": session.exec(select(Order)).all()}
 
 
 @app.put("/orders/{order_id}", status_code=201)
 async def place(order_id: str, new: NewOrder) -> dict:
     event = {"id": str(uuid4()), "order": order_id, "item": new.item}
     # Database calls block, so they run in a thread, not in the event loop.
-    await asyncio.to_thread(
-        store,
-        Order(id=order_id, item=new.item),
-        Outbox(key=order_id, event=json.dumps(event)),
-    )
+    try:
+        await asyncio.to_thread(
+            store,
+            Order(id=order_id, item=new.item),
+            Outbox(key=order_id, event=json.dumps(event)),
+        )
+    except IntegrityError:
+        raise HTTPException(409, f"order {order_id} already exists") from None
     return {"id": order_id, "item": new.item}
 
 
@@ -87,19 +82,16 @@ def store(order: Order, entry: Outbox) -> None:
         # Same transaction: the event exists if, and only if, the order does.
         session.add(order)
         session.add(entry)
-        try:
-            session.commit()
-        except IntegrityError:
-            raise HTTPException(409, f"order {order.id} already exists")
+        session.commit()
 
 
 async def relay(producer: AIOKafkaProducer) -> None:
-    """Publish the events in the outbox, and keep trying if Kafka fails."""
+    """Publish the events in the outbox, and retry after a failure."""
     while True:
         try:
             await publish_all(producer)
-        except KafkaError as error:
-            print(f"the outbox is waiting for Kafka: {error!r}")
+        except (KafkaError, SQLAlchemyError) as error:
+            print(f"the relay will retry: {error!r}")
         await asyncio.sleep(PAUSE)
 
 

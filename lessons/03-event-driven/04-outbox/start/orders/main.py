@@ -3,13 +3,11 @@
 import asyncio
 import json
 import os
-from collections.abc import Iterator
 from contextlib import asynccontextmanager
-from typing import Annotated
 from uuid import uuid4
 
 from aiokafka import AIOKafkaProducer
-from fastapi import Depends, FastAPI, HTTPException
+from fastapi import FastAPI, HTTPException
 from sqlalchemy.exc import IntegrityError
 from sqlmodel import Field, Session, SQLModel, create_engine, select
 
@@ -27,14 +25,6 @@ class Order(SQLModel, table=True):
 
 # On a volume, so the data survives a crash.
 engine = create_engine("sqlite:////data/orders.db")
-
-
-def get_session() -> Iterator[Session]:
-    with Session(engine) as session:
-        yield session
-
-
-SessionDep = Annotated[Session, Depends(get_session)]
 
 
 @asynccontextmanager
@@ -56,15 +46,20 @@ async def health() -> dict:
 
 
 @app.get("/orders")
-def show(session: SessionDep) -> dict[str, list[Order]]:
-    return {"orders": session.exec(select(Order)).all()}
+def show() -> dict[str, list[Order]]:
+    # Closing the session here frees its connection for the next request.
+    with Session(engine) as session:
+        return {"orders": session.exec(select(Order)).all()}
 
 
 @app.put("/orders/{order_id}", status_code=201)
 async def place(order_id: str, new: NewOrder) -> dict:
     event = {"id": str(uuid4()), "order": order_id, "item": new.item}
     # Database calls block, so they run in a thread, not in the event loop.
-    await asyncio.to_thread(store, Order(id=order_id, item=new.item))
+    try:
+        await asyncio.to_thread(store, Order(id=order_id, item=new.item))
+    except IntegrityError:
+        raise HTTPException(409, f"order {order_id} already exists") from None
     await app.state.producer.send_and_wait(
         TOPIC, json.dumps(event).encode(), key=order_id.encode()
     )
@@ -74,7 +69,4 @@ async def place(order_id: str, new: NewOrder) -> dict:
 def store(order: Order) -> None:
     with Session(engine) as session:
         session.add(order)
-        try:
-            session.commit()
-        except IntegrityError:
-            raise HTTPException(409, f"order {order.id} already exists")
+        session.commit()
