@@ -9,8 +9,8 @@ ISLAND = {"item": "teapot", "city": "Heligoland"}
 NOTHING = (0, 0, 0)
 
 UNDO = (
-    'If a service refuses, compensate for every earlier step: call `ask("DELETE", service, order)` for each one. Then '
-    "return the 409."
+    'If a service refuses, compensate for every earlier step, with `call("DELETE", service, order)` for each one. '
+    "Then return the 409."
 )
 STOP = "Run the steps one at a time, and stop at the first refusal. The remaining steps must not start."
 RESUME = (
@@ -23,7 +23,7 @@ UNDO_ON = (
     "steps again: a repeated DELETE does no harm. Save `cancelled` only after that. And if a step is refused only "
     "after the restart, compensate then."
 )
-TWICE = "The customer has paid twice. A repeated step needs the same ID as before: use the order ID, as `ask` does."
+TWICE = "The customer has paid twice. A repeated step needs the same ID as before: use the order ID, as `call` does."
 FINISHED = "A finished order stays finished. After a restart, look only for orders that are `new` or `cancelling`."
 SAVE_THE_END = (
     "Save `done` or `cancelled` when a saga ends, and leave such orders alone after a restart. Otherwise every restart "
@@ -38,7 +38,7 @@ UNKNOWN = (
     "a definite answer, or compensate for this step too. Return 200 only if all three steps are done."
 )
 PATIENT = (
-    "A compensation must not be lost because a service is down. Retry the DELETE until it succeeds, as `ask` does, "
+    "A compensation must not be lost because a service is down. Retry the DELETE until it succeeds, as `call` does, "
     "with no limit on the attempts."
 )
 ALL_OF_THEM = (
@@ -59,13 +59,14 @@ REPEAT = (
 
 @pytest.mark.points(1)
 @pytest.mark.hint("If all three services accept, save the order as `done` and return it.")
-def test_delivered(lab):
+def test_delivered(lab, draw):
     """An order that every service accepts is paid once and sent, and stays that way"""
+    order_id = draw.id("o-")
     with lab.fault("latency", latency=100, from_="orders"):
-        response = place(lab, "o-1", BERLIN)
+        response = place(lab, order_id, teapot_to(draw.name()))
         at_once = books(lab)
         lab.sleep(5)
-    assert response.ok, f"every service accepted the order, and PUT /orders/o-1 got {response.summary}, expected 200"
+    assert response.ok, f"every service accepted, and PUT /orders/{order_id} got {response.summary}, expected 200"
     assert books(lab) == (45, 1, 1), (
         f"a teapot was ordered; afterwards {in_words(books(lab))}, expected €45 paid, 1 item taken and 1 parcel sent"
     )
@@ -90,16 +91,18 @@ def test_delivered(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(UNDO)
-def test_refused(lab):
+def test_refused(lab, draw):
     """Whichever service refuses, the customer is refunded and the item goes back on the shelf"""
+    unpaid, unsent = draw.id("o-"), draw.id("o-")
     refusals = {
-        "o-1": (ISLAND, "there was no ferry", "payments"),
-        "o-2": ({"item": "kettle", "city": "Berlin"}, "there was no kettle left", "payments"),
-        "o-3": (BERLIN, "payments refused the order", "payments"),
-        "o-4": (ISLAND, "there was no ferry", "stock"),
+        draw.id("o-"): (ISLAND, "there was no ferry", "payments"),
+        draw.id("o-"): ({"item": "kettle", "city": draw.name()}, "there was no kettle left", "payments"),
+        unpaid: (teapot_to(draw.name()), "payments refused the order", "payments"),
+        unsent: (teapot_to(draw.name()), "delivery refused the order", "stock"),
     }
-    # payments refuses an order that it knows to be cancelled.
-    lab.delete("http://payments:8002/orders/o-3")
+    # A service refuses an order that it knows to be cancelled.
+    lab.delete(f"http://payments:8002/orders/{unpaid}")
+    lab.delete(f"http://delivery:8002/orders/{unsent}")
     for order_id, (order, why, slow) in refusals.items():
         since = lab.now
         with lab.fault("latency", latency=200, from_="orders", to=slow):
@@ -244,11 +247,11 @@ def test_no_refund_yet(lab):
 
 
 @pytest.mark.points(2)
-def test_several(lab):
+def test_several(lab, draw):
     """After a crash, every unfinished order is finished, not just the first"""
     with lab.fault("latency", latency=1000, from_="orders", to="delivery"):
-        for number, order in enumerate((ISLAND, BERLIN, ISLAND, BERLIN)):
-            place(lab, f"o-{number}", order, timeout=0.1)
+        for order in (ISLAND, teapot_to(draw.name()), ISLAND, teapot_to(draw.name())):
+            place(lab, draw.id("o-"), order, timeout=0.1)
         lab.crash("orders")
     with lab.fault("down", from_="orders", to="delivery"):
         lab.restart("orders")
@@ -268,11 +271,11 @@ def test_several(lab):
     expect_whole(found, "orders crashed twice while working on four orders, two of which delivery refuses")
     # Without stock, two orders get stuck while they are being cancelled, and a third on its way forward.
     with lab.fault("latency", latency=1000, from_="orders", to="delivery"):
-        for number in (4, 5):
-            place(lab, f"o-{number}", ISLAND, timeout=0.1)
+        for _ in range(2):
+            place(lab, draw.id("o-"), ISLAND, timeout=0.1)
         lab.sleep(0.3)
         with lab.fault("down", from_="orders", to="stock"):
-            place(lab, "o-6", BERLIN, timeout=0.1)
+            place(lab, draw.id("o-"), teapot_to(draw.name()), timeout=0.1)
             lab.sleep(6)
             lab.crash("orders")
     lab.restart("orders")
@@ -283,27 +286,29 @@ def test_several(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(REPEAT)
-def test_repeated(lab):
+def test_repeated(lab, draw):
     """A repeated PUT gets the same outcome, and changes nothing"""
+    done, cancelled, stuck = (draw.id("o-") for _ in range(3))
+    mainland = teapot_to(draw.name())
     with lab.fault("latency", latency=1000, from_="orders", to="delivery"):
-        place(lab, "o-1", BERLIN, timeout=0.3)
-        response = place(lab, "o-1", BERLIN)
+        place(lab, done, mainland, timeout=0.3)
+        response = place(lab, done, mainland)
         found = books(lab)
         assert response.status == 202 or (response.status == 200 and found == (45, 1, 1)), (
-            f"PUT /orders/o-1 was repeated while the first was running, and got {response.summary} when "
+            f"PUT /orders/{done} was repeated while the first was running, and got {response.summary} when "
             f"{in_words(found)}, expected 202, or 200 once the order is done"
         )
         lab.sleep(5)
-        place(lab, "o-2", ISLAND, timeout=0.5)
-        response = place(lab, "o-2", ISLAND)
+        place(lab, cancelled, ISLAND, timeout=0.5)
+        response = place(lab, cancelled, ISLAND)
     assert response.status in (409, 202), (
-        "there was no ferry, and PUT /orders/o-2 was repeated while the first was running: it got "
+        f"there was no ferry, and PUT /orders/{cancelled} was repeated while the first was running: it got "
         f"{response.summary}, expected 409 or 202"
     )
     lab.sleep(10)
     storm(lab, False)
     for when in ("", " after a restart"):
-        for order_id, order, status in (("o-1", BERLIN, 200), ("o-2", ISLAND, 409)):
+        for order_id, order, status in ((done, mainland, 200), (cancelled, ISLAND, 409)):
             response = place(lab, order_id, order)
             assert response.status == status, (
                 f"{order_id} was {'done' if status == 200 else 'cancelled'}, and the same PUT{when} got "
@@ -319,21 +324,25 @@ def test_repeated(lab):
             lab.wait_ready("orders")
     storm(lab, True)
     with lab.fault("latency", latency=1000, from_="orders", to="delivery"):
-        place(lab, "o-3", ISLAND, timeout=0.5)
+        place(lab, stuck, ISLAND, timeout=0.5)
         lab.sleep(0.3)
         with lab.fault("down", from_="orders", to="payments"):
             lab.sleep(8)
-            response = place(lab, "o-3", ISLAND, timeout=2)
-            refunded = lab.get("http://payments:8002/orders/o-3").json()["paid"] == 0
+            response = place(lab, stuck, ISLAND, timeout=2)
+            refunded = lab.get(f"http://payments:8002/orders/{stuck}").json()["paid"] == 0
     lab.hint(f"An order that is `cancelling` has not been undone yet. {REPEAT}")
     assert response.status != 200 and (refunded or response.status != 409), (
-        "there was no ferry, and PUT /orders/o-3 was repeated while payments was down, before the refund: it got "
+        f"there was no ferry, and PUT /orders/{stuck} was repeated while payments was down, before the refund: it got "
         f"{response.summary}, expected it to wait, or to get 202"
     )
 
 
 def place(lab, order_id, order, timeout=30):
     return lab.put(f"{ORDERS}/{order_id}", json=order, timeout=timeout)
+
+
+def teapot_to(city):
+    return {"item": "teapot", "city": city}
 
 
 def every_order(lab, city):

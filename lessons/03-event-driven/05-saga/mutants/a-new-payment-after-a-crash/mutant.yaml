@@ -5,7 +5,6 @@ fails:
     test_crash,
     test_crash_while_undoing,
     test_decided,
-    test_several,
-    test_repeated
+    test_several
   ]
 hint: "The customer has paid twice."

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from weakref import WeakValueDictionary
 
 import httpx2
 from fastapi import FastAPI, HTTPException
@@ -10,6 +11,8 @@ from sqlmodel import Field, Session, SQLModel, create_engine, select
 
 # Every order goes through these three services, in this sequence.
 SERVICES = ["payments", "stock", "delivery"]
+# These two statuses are 4xx, but not refusals.
+TRY_LATER = {408, 429}
 
 
 class NewOrder(SQLModel):
@@ -25,6 +28,8 @@ class Order(NewOrder, table=True):
 # On a volume, so the data survives a crash.
 engine = create_engine("sqlite:////data/orders.db")
 client = httpx2.AsyncClient()
+# One lock for each order. It disappears once no task holds or awaits it.
+locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
 
 @asynccontextmanager
@@ -47,11 +52,22 @@ async def health() -> dict:
 @app.put("/orders/{order_id}")
 async def place(order_id: str, new: NewOrder) -> Order:
     order = Order(id=order_id, item=new.item, city=new.city)
-    # From here on, the order will be finished, even after a crash.
-    await save(order)
-    await finish(order)
+    order = await run_saga(order)
     if order.state == "cancelled":
         raise HTTPException(409, "we cannot fulfil this order")
+    return order
+
+
+async def run_saga(order: Order) -> Order:
+    """Start the saga of a new order, or continue that of a known one."""
+    # A repeated PUT must not race with the steps or their compensations.
+    async with locks.setdefault(order.id, asyncio.Lock()):
+        if stored := await asyncio.to_thread(find, order.id):
+            order = stored
+        else:
+            # From here on, the order will be finished, even after a crash.
+            await save(order)
+        await finish(order)
     return order
 
 
@@ -63,7 +79,7 @@ async def finish(order: Order) -> None:
         await save(order)
     if order.state == "cancelling":
         for service in reversed(SERVICES):
-            await ask("DELETE", service, order)
+            await call("DELETE", service, order)
         order.state = "cancelled"
         await save(order)
 
@@ -71,7 +87,7 @@ async def finish(order: Order) -> None:
 async def do_steps(order: Order) -> str:
     """Run the steps in sequence, and return the order's next state."""
     for service in SERVICES:
-        if not await ask("PUT", service, order):
+        if not await call("PUT", service, order):
             return "cancelling"
     return "done"
 
@@ -80,7 +96,7 @@ async def resume() -> None:
     """Finish the sagas that a crash interrupted."""
     for state in ["new", "cancelling"]:
         for order in await asyncio.to_thread(find_all, state):
-            await finish(order)
+            await run_saga(order)
 
 
 @app.get("/orders/{order_id}")
@@ -97,7 +113,7 @@ def url_of(service: str, order_id: str) -> str:
     return f"http://{service}:8002/orders/{order_id}"
 
 
-async def ask(method: str, service: str, order: Order) -> bool:
+async def call(method: str, service: str, order: Order) -> bool:
     """Run a step (PUT) or undo it (DELETE). Return False if refused."""
     body = None
     if method == "PUT":
@@ -107,7 +123,8 @@ async def ask(method: str, service: str, order: Order) -> bool:
             response = await client.request(
                 method, url_of(service, order.id), json=body
             )
-            if response.status_code < 500:
+            status = response.status_code
+            if status < 500 and status not in TRY_LATER:
                 return response.is_success
         except httpx2.HTTPError as error:
             print(f"no response from {service}: {error!r}")
@@ -125,6 +142,11 @@ def write(order: Order) -> None:
     with Session(engine) as session:
         session.merge(order)
         session.commit()
+
+
+def find(order_id: str) -> Order | None:
+    with Session(engine) as session:
+        return session.get(Order, order_id)
 
 
 def find_all(state: str) -> list[Order]:

@@ -10,6 +10,8 @@ from sqlmodel import Field, Session, SQLModel, create_engine, select
 
 # Every order goes through these three services, in this sequence.
 SERVICES = ["payments", "stock", "delivery"]
+# These two statuses are 4xx, but not refusals.
+TRY_LATER = {408, 429}
 
 
 class NewOrder(SQLModel):
@@ -46,7 +48,7 @@ async def health() -> dict:
 async def place(order_id: str, new: NewOrder) -> Order:
     order = Order(id=order_id, item=new.item, city=new.city)
     for service in SERVICES:
-        if not await ask("PUT", service, order):
+        if not await call("PUT", service, order):
             raise HTTPException(409, f"{service} refused the order")
     order.state = "done"
     await save(order)
@@ -67,7 +69,7 @@ def url_of(service: str, order_id: str) -> str:
     return f"http://{service}:8002/orders/{order_id}"
 
 
-async def ask(method: str, service: str, order: Order) -> bool:
+async def call(method: str, service: str, order: Order) -> bool:
     """Run a step (PUT) or undo it (DELETE). Return False if refused."""
     body = None
     if method == "PUT":
@@ -77,7 +79,8 @@ async def ask(method: str, service: str, order: Order) -> bool:
             response = await client.request(
                 method, url_of(service, order.id), json=body
             )
-            if response.status_code < 500:
+            status = response.status_code
+            if status < 500 and status not in TRY_LATER:
                 return response.is_success
         except httpx2.HTTPError as error:
             print(f"no response from {service}: {error!r}")
