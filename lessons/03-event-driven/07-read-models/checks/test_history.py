@@ -55,20 +55,36 @@ COURIER = "Store the `courier` of the newest parcel event, and add it to each en
 
 
 @pytest.mark.points(3)
-def test_page(lab):
+def test_page(lab, draw):
     """The page is built from events, and needs neither orders nor shipping"""
     start(lab)
     lab.crash("orders")
     lab.crash("shipping")
-    publish(lab, order("b-3", "kettle"), order("b-1"), order("c-1", customer="c-2"), order("b-2", "cup"))
-    story = "orders and shipping were down, and the topic had b-3, b-1 and b-2 for c-1, and an order for c-2"
-    expect(lab, story, PROJECT, [entry("b-1"), entry("b-2", "cup"), entry("b-3", "kettle")])
-    publish(lab, order("b-2", "cup", "cancelled", 2))
-    entries = [entry("b-1"), entry("b-2", "cup", "cancelled"), entry("b-3", "kettle")]
-    expect(lab, "b-1, b-2 and b-3 were placed, and b-2 was cancelled", PROJECT, entries)
-    expect(lab, "c-9 has never ordered", "A customer without orders gets an empty list, and has spent 0.", [], "c-9")
+    customer, other, stranger = (draw.id("c-") for _ in range(3))
+    # As numbers, these IDs would be sorted the other way round.
+    first, second, third = (f"b-{draw.integer(*limits)}" for limits in ((100, 499), (50, 79), (8, 9)))
+    items = draw.shuffled(["teapot", "cup", draw.word()])
+    prices = {item: draw.integer(1, 200) for item in items}
+
+    def event(name, item, status="placed", version=1, customer=customer):
+        return order(name, item, status, version, customer, prices)
+
+    unrelated = event(draw.id("b-"), items[0], customer=other)
+    publish(lab, event(third, items[2]), event(first, items[0]), unrelated, event(second, items[1]))
+    story = (
+        f"orders and shipping were down, and the topic had {third}, {first} and {second} for {customer}, and an order "
+        f"for {other}"
+    )
+    entries = [entry(name, item) for name, item in zip((first, second, third), items)]
+    expect(lab, story, PROJECT, entries, customer, prices=prices)
+    publish(lab, event(second, items[1], "cancelled", 2))
+    entries[1] = entry(second, items[1], "cancelled")
+    story = f"{first}, {second} and {third} were placed, and {second} was cancelled"
+    expect(lab, story, PROJECT, entries, customer, prices=prices)
+    hint = "A customer without orders gets an empty list, and has spent 0."
+    expect(lab, f"{stranger} has never ordered", hint, [], stranger)
     since = lab.now
-    response = lab.get(page_of("c-1"))
+    response = lab.get(page_of(customer))
     calls = lab.events("net.connect", from_="history", since=since)
     lab.hint(NO_CALLS)
     assert not [call for call in calls if call.to in ("orders", "shipping")], (
@@ -78,51 +94,62 @@ def test_page(lab):
 
 
 @pytest.mark.points(3)
-def test_either_order(lab):
+def test_either_order(lab, draw):
     """An order and its parcel are joined, whichever arrives first"""
     start(lab)
-    publish(lab, order("b-1"))
-    expect(lab, "b-1 was placed", PROJECT, [entry("b-1")])
-    publish(lab, parcel("b-1", "packed", 1))
-    first = entry("b-1", parcel="packed")
-    expect(lab, "b-1 was placed, and then packed, each with version 1", f"{PARCELS} If you compare versions, keep one for each topic.", [first])
-    publish(lab, parcel("b-2", "packed", 1), parcel("b-2", "shipped", 2), order("b-3", "cup"))
-    third = entry("b-3", "cup")
-    expect(lab, "a parcel was shipped for the unknown order b-2, and then b-3 was placed", EARLY, [first, third])
+    first, early, last = sorted(draw.id("b-") for _ in range(3))
+    publish(lab, order(first))
+    expect(lab, f"{first} was placed", PROJECT, [entry(first)])
+    publish(lab, parcel(first, "packed", 1))
+    entries = [entry(first, parcel="packed")]
+    hint = f"{PARCELS} If you compare versions, keep one for each topic."
+    expect(lab, f"{first} was placed, and then packed, each with version 1", hint, entries)
+    version = draw.integer(2, 9)
+    publish(lab, parcel(early, "packed", 1), parcel(early, "shipped", version), order(last, "cup"))
+    entries.append(entry(last, "cup"))
+    expect(lab, f"a parcel was shipped for the unknown order {early}, and then {last} was placed", EARLY, entries)
     restart(lab)
-    publish(lab, order("b-2"))
-    story = "b-2 was packed and shipped, history restarted, and only then did the order's event arrive"
-    entries = [first, entry("b-2", parcel="shipped"), third]
+    publish(lab, order(early))
+    story = f"{early} was packed and shipped, history restarted, and only then did the order's event arrive"
+    entries.insert(1, entry(early, parcel="shipped"))
     expect(lab, story, f"{EARLY} Keep early parcels in the database.", entries, within=RECOVERY)
-    publish(lab, order("b-2", status="cancelled", version=2))
-    entries[1] = entry("b-2", status="cancelled", parcel="shipped")
-    expect(lab, "the parcel of b-2 was at version 2, and then the order was cancelled", f"{SEPARATE} {EARLY}", entries)
+    publish(lab, order(early, status="cancelled", version=2))
+    entries[1] = entry(early, status="cancelled", parcel="shipped")
+    story = f"the parcel of {early} was at version {version}, and then the order was cancelled with version 2"
+    expect(lab, story, f"{SEPARATE} {EARLY}", entries)
 
 
 @pytest.mark.points(3)
-def test_duplicates(lab):
+def test_duplicates(lab, draw):
     """A repeated or outdated event changes nothing"""
     start(lab)
-    placed, packed = order("b-1"), parcel("b-1", "packed", 1)
-    publish(lab, placed, placed, order("b-2", "cup"), order("b-2", "cup", "cancelled", 2), order("b-2", "cup"))
-    second = entry("b-2", "cup", "cancelled")
-    story = "b-1 was published twice. b-2 was placed and cancelled, and then its first event came again"
-    expect(lab, story, NEWER, [entry("b-1"), second])
-    publish(lab, packed, parcel("b-1", "shipped", 2), packed)
-    story = "b-1 was packed and shipped, and then the first of these events came again"
-    expect(lab, story, f"{NEWER} {SEPARATE}", [entry("b-1", parcel="shipped"), second])
-    publish(lab, parcel("b-1", "packed", 10), parcel("b-1", "returned", 9))
-    story = "the parcel of b-1 was shipped (version 2) and packed again (10), and then its return (9) arrived late"
-    expect(lab, story, f"{NEWER} Versions may have gaps.", [entry("b-1", parcel="packed"), second])
+    kept, dropped = sorted(draw.id("b-") for _ in range(2))
+    placed, packed, cup = order(kept), parcel(kept, "packed", 1), order(dropped, "cup")
+    publish(lab, placed, placed, cup, order(dropped, "cup", "cancelled", draw.integer(2, 9)), cup)
+    second = entry(dropped, "cup", "cancelled")
+    story = f"{kept} was published twice. {dropped} was placed and cancelled, and then its first event came again"
+    expect(lab, story, NEWER, [entry(kept), second])
+    publish(lab, packed, parcel(kept, "shipped", 2), packed)
+    story = f"{kept} was packed and shipped, and then the first of these events came again"
+    expect(lab, story, f"{NEWER} {SEPARATE}", [entry(kept, parcel="shipped"), second])
+    # Compared as text, the late version would be the higher one.
+    newest, late = draw.integer(10, 29), draw.integer(3, 9)
+    publish(lab, parcel(kept, "packed", newest), parcel(kept, "returned", late))
+    story = (
+        f"the parcel of {kept} was shipped (version 2) and packed again ({newest}), and then its return ({late}) "
+        "arrived late"
+    )
+    expect(lab, story, f"{NEWER} Versions may have gaps.", [entry(kept, parcel="packed"), second])
 
 
 @pytest.mark.points(4)
-def test_own_write(lab):
+def test_own_write(lab, draw):
     """Customers see their own change, or are told that it has not arrived"""
+    unknown, newest = draw.id("b-"), draw.integer(2, 30)
     start(lab)
     publish(lab, order("b-1"), parcel("b-2", "packed", 1))
     expect(lab, "b-1 was placed", PROJECT, [entry("b-1")])
-    for name, version, known in (("b-1", 2, "only version 1"), ("b-2", 1, "only its parcel"), ("b-9", 1, "nothing")):
+    for name, version, known in (("b-1", 2, "only version 1"), ("b-2", 1, "only its parcel"), (unknown, 1, "nothing")):
         response = lab.get(page_of("c-1", name, version), timeout=5)
         asked = f"the page was requested with version {version} of {name}, of which history had {known}"
         lab.hint(LIMIT)
@@ -144,15 +171,15 @@ def test_own_write(lab):
     assert_page(lab, story, WAIT, response, [entry("b-1"), entry("b-3", "cup")])
     assert response.elapsed <= 1.6, f"{story}: it took {response.elapsed:.1f} s, expected at most 1.6 s"
     lab.sleep(2)
-    publish(lab, order("b-1", status="cancelled", version=2))
+    publish(lab, order("b-1", status="cancelled", version=newest))
     entries = [entry("b-1", status="cancelled"), entry("b-3", "cup")]
     expect(lab, "b-1 was cancelled", PROJECT, entries)
-    for version in (2, 1):
+    for version in (newest, draw.integer(1, newest - 1)):
         response = lab.get(page_of("c-1", "b-1", version))
-        story = f"history had version 2 of b-1, and the page was requested with version {version}"
+        story = f"history had version {newest} of b-1, and the page was requested with version {version}"
         assert_page(lab, story, LATER, response, entries)
         assert response.elapsed <= AT_ONCE, f"{story}: it took {response.elapsed:.2f} s, expected no wait"
-    lab.burst(page_of("c-1", "b-9", 1), times=45, timeout=0.05)
+    lab.burst(page_of("c-1", unknown, 1), times=45, timeout=0.05)
     response = lab.get(page_of("c-1"), timeout=1)
     lab.hint(OTHERS)
     assert response.ok and response.elapsed <= 0.3, (
@@ -198,16 +225,17 @@ def test_outages(lab):
 
 
 @pytest.mark.points(4)
-def test_rebuild(lab):
+def test_rebuild(lab, draw):
     """An empty database is rebuilt from the log, couriers included"""
+    courier = draw.name()
     start(lab)
-    publish(lab, order("b-1"), order("b-2", "cup"), parcel("b-1", "packed", 1), parcel("b-1", "shipped", 2, "van"))
+    publish(lab, order("b-1"), order("b-2", "cup"), parcel("b-1", "packed", 1), parcel("b-1", "shipped", 2, courier))
     entries = [entry("b-1", parcel="shipped"), entry("b-2", "cup")]
     expect(lab, "b-1 and b-2 were placed, and b-1 was shipped", f"{PROJECT} {PARCELS}", entries)
-    entries = [entries[0] | {"courier": "van"}, entries[1] | {"courier": None}]
-    expect(lab, "b-1 was packed for the bicycle, but shipped by van", COURIER, entries)
+    entries = [entries[0] | {"courier": courier}, entries[1] | {"courier": None}]
+    expect(lab, f"b-1 was packed for the bicycle, but shipped by {courier}", COURIER, entries)
     publish(lab, parcel("b-1", "packed", 1))
-    story = "b-1 was packed for the bicycle and shipped by van, and then the first of these events came again"
+    story = f"b-1 was packed for the bicycle and shipped by {courier}, and then the first of these events came again"
     expect(lab, story, f"{NEWER} That goes for the courier too.", entries)
     lab.crash("orders")
     lab.crash("shipping")
@@ -224,8 +252,8 @@ def test_rebuild(lab):
     expect(lab, "b-3 was placed after the rebuild", "Keep consuming after the rebuild.", entries)
 
 
-def order(name, item="teapot", status="placed", version=1, customer="c-1"):
-    event = {"order": name, "customer": customer, "item": item, "price": PRICES[item], "status": status}
+def order(name, item="teapot", status="placed", version=1, customer="c-1", prices=PRICES):
+    event = {"order": name, "customer": customer, "item": item, "price": prices[item], "status": status}
     return "orders", event | {"version": version}
 
 
@@ -258,15 +286,15 @@ def publish(lab, *events):
         lab.sleep(0.3)
 
 
-def expect(lab, story, hint, entries, customer="c-1", within=3):
+def expect(lab, story, hint, entries, customer="c-1", within=3, prices=PRICES):
     """The page must come to show these entries. It may lag behind at first."""
     url = page_of(customer)
-    lab.wait(lambda: seen(lab.get(url), entries) == page(entries), within=within, every=1)
-    assert_page(lab, story, hint, lab.get(url), entries)
+    lab.wait(lambda: seen(lab.get(url), entries) == page(entries, prices), within=within, every=1)
+    assert_page(lab, story, hint, lab.get(url), entries, prices)
 
 
-def assert_page(lab, story, hint, response, entries):
-    found, expected = seen(response, entries), page(entries)
+def assert_page(lab, story, hint, response, entries, prices=PRICES):
+    found, expected = seen(response, entries), page(entries, prices)
     lab.hint(hint)
     assert response.status == 200, f"{story}: the page got {response.status or 'no response'}, expected 200"
     assert found, f"{story}: the body was {response.text[:200]}, expected an object with `orders` and `spent`"
@@ -277,8 +305,8 @@ def assert_page(lab, story, hint, response, entries):
     assert found == expected, f"{story}: the page had spent {found['spent']}, expected {expected['spent']}"
 
 
-def page(entries):
-    return {"orders": entries, "spent": sum(PRICES[one["item"]] for one in entries if one["status"] != "cancelled")}
+def page(entries, prices):
+    return {"orders": entries, "spent": sum(prices[one["item"]] for one in entries if one["status"] != "cancelled")}
 
 
 def seen(response, entries):

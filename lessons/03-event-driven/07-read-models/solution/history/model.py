@@ -60,10 +60,11 @@ def page_of(customer: str) -> dict:
     query = select(Entry).where(Entry.customer == customer).order_by(Entry.id)
     with Session(engine) as session:
         entries = session.exec(query).all()
+    counted = [entry for entry in entries if entry.status != "cancelled"]
     shown = {"id", "item", "status", "parcel", "courier"}
     return {
         "orders": [entry.model_dump(include=shown) for entry in entries],
-        "spent": sum(one.price for one in entries if one.status != "cancelled"),
+        "spent": sum(entry.price for entry in counted),
     }
 
 

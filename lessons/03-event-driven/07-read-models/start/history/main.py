@@ -53,7 +53,9 @@ async def show_page(customer: str) -> dict:
             }
             for order in sorted(orders, key=lambda order: order["order"])
         ]
-    spent = sum(one["price"] for one in orders if one["status"] != "cancelled")
+    spent = sum(
+        order["price"] for order in orders if order["status"] != "cancelled"
+    )
     return {"orders": entries, "spent": spent}
 
 

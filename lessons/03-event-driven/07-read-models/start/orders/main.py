@@ -44,7 +44,7 @@ async def health() -> dict:
 
 @app.get("/orders")
 async def list_orders(customer: str) -> list[dict]:
-    return [one for one in ORDERS.values() if one["customer"] == customer]
+    return [order for order in ORDERS.values() if order["customer"] == customer]
 
 
 @app.put("/orders/{order_id}", status_code=201)
