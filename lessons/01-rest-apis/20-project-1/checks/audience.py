@@ -62,7 +62,7 @@ def listed(response, name):
     __tracebackhide__ = True
     body = expect(response, 200).json()
     found = body.get(name) if isinstance(body, dict) else None
-    assert isinstance(found, list) and all(isinstance(one, dict) for one in found), (
+    assert isinstance(found, list) and all(isinstance(item, dict) for item in found), (
         f"GET {response.url} returned {response.text[:120]}, expected an object with a list `{name}`"
     )
     return found
@@ -78,12 +78,23 @@ def add_concert(lab, name="jazz", seats=100, price=PRICE):
     return {"id": name, **concert}
 
 
-def wish(quantity=2, concert="jazz", card=CARD):
+def add_drawn_concert(lab, draw, seats=100):
+    __tracebackhide__ = True
+    return add_concert(lab, draw.word(), seats, price=draw.integer(100, 99_999))
+
+
+def draw_customer(draw):
+    """A name, and the header with its token."""
+    name = draw.word()
+    return name, signed(sub=name)
+
+
+def new_order(quantity=2, concert="jazz", card=CARD):
     return {"concert": concert, "quantity": quantity, "card": card}
 
 
 def order(lab, headers=MIA, **details):
-    return lab.post(f"{API}/orders", json=wish(**details), headers=headers)
+    return lab.post(f"{API}/orders", json=new_order(**details), headers=headers)
 
 
 def id_of(response, story="a customer ordered free seats"):

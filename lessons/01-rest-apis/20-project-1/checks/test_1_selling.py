@@ -2,14 +2,18 @@
 
 import pytest
 from audience import (
-    API, BEN, CARD, MIA, PRICE, STAFF, add_concert, buy, crash_all, expect, expect_fields, id_of, listed, order,
-    orders_of, signed, start_again, wish,
+    API, BEN, MIA, STAFF, add_concert, add_drawn_concert, buy, crash_all, draw_customer, expect, expect_fields, id_of,
+    listed, new_order, order, orders_of, signed, start_again,
 )  # fmt: skip
 
 JSON = {"content-type": "application/json"}
 CONCERT = {"name": "Folk Night", "seats": 10, "price": 900}
 
 REPEAT = "If the ID is taken, compare the details: the same ones get a 200, and others a 409. Change nothing."
+TWICE = (
+    "Two requests at once can both find the ID free. Let the primary key decide: insert the concert, and compare the "
+    "details if that fails."
+)
 LIMITS = "Give the body a Pydantic model with every limit of the contract. A model with `table=True` validates nothing."
 KEYSET = "Sort by ID, and let `next` carry the limit and the last ID of the page. An offset shifts when a row is added."
 SHAPE = "Return the fields of the contract's Order through a response model, which leaves out the card."
@@ -22,140 +26,201 @@ SEATS = (
 VOLUME = "A crash erases memory and every file that is not on a volume. Commit to a database on a volume, then respond."
 
 
+def box_office(concerts, request):
+    """A model of the API. For each ID, `concerts` has the concert's details and the number of free seats."""
+    body = request.json
+    name = body["concert"] if request.method == "POST" else request.path.removeprefix("/concerts/")
+    if name not in concerts:
+        if request.method != "PUT":
+            return 422 if request.method == "POST" else 404, f"nobody had added {name}"
+        concerts[name] = body, body["seats"]
+        return 201, {"id": name, **body}
+    details, free = concerts[name]
+    if request.method == "POST":
+        quantity, reason = body["quantity"], f"{free} of the {details['seats']} seats of {name} were free"
+        if quantity > free:
+            return 409, reason
+        concerts[name] = details, free - quantity
+        return 201, {"concert": name, "quantity": quantity, "total": quantity * details["price"]}, reason
+    if request.method == "PUT" and body != details:
+        return 409
+    return 200, {"id": name, **details}
+
+
 @pytest.mark.points(2)
-def test_concerts(lab):
+def test_concerts(lab, draw):
     """Staff can add a valid concert once, and anybody can read it"""
-    jazz = add_concert(lab)
-    url = f"{API}/concerts/jazz"
-    details = {name: jazz[name] for name in CONCERT}
+    concert = add_drawn_concert(lab, draw, seats=draw.integer(2, 99_999))
+    url = f"{API}/concerts/{concert['id']}"
+    details = {name: concert[name] for name in CONCERT}
     lab.hint(REPEAT)
     again = expect(lab.put(url, details, headers=STAFF), 200, "staff sent the same concert again")
-    expect_fields(again.json(), jazz, "the response to the repeated PUT")
-    for change in ({"name": "Other"}, {"seats": 7}, {"price": 7}):
-        expect(lab.put(url, details | change, headers=STAFF), 409, f"staff sent jazz again with {change}")
+    expect_fields(again.json(), concert, "the response to the repeated PUT")
+    for change in ({"name": draw.name()}, {"seats": details["seats"] + 1}, {"price": details["price"] - 1}):
+        expect(lab.put(url, details | change, headers=STAFF), 409, f"staff sent the concert again with {change}")
     lab.hint("`GET /concerts/{id}` needs no token. It returns the concert as it was added, or a 404.")
-    expect_fields(expect(lab.get(url), 200).json(), jazz, "the concert")
-    url = f"{API}/concerts/folk"
-    expect(lab.get(url), 404, "nobody had added folk")
+    expect_fields(expect(lab.get(url), 200).json(), concert, "the concert")
+    other = draw.id(draw.word())
+    url = f"{API}/concerts/{other}"
+    expect(lab.get(url), 404, f"nobody had added {other}")
     lab.hint(LIMITS)
     for bad in lab.bad_inputs(CONCERT):
         expect(lab.put(url, body=bad.body, headers=STAFF | JSON), 422, f"staff sent {bad}")
     largest = {"name": "x" * 100, "seats": 100_000, "price": 100_000}
-    for name, more in (("name", "x"), ("seats", 1), ("price", 1)):
-        beyond = largest | {name: largest[name] + more}
-        expect(lab.put(url, beyond, headers=STAFF), 422, f"`{name}` was just beyond its limit")
-    added = expect(lab.put(url, largest, headers=STAFF), 201, "every field was at its limit")
-    expect_fields(added.json(), {"id": "folk", **largest}, "the new concert")
+    for name, unit in (("name", "x"), ("seats", 1), ("price", 1)):
+        for excess in (1, draw.integer(2, 99)):
+            beyond = largest | {name: largest[name] + unit * excess}
+            expect(lab.put(url, beyond, headers=STAFF), 422, f"`{name}` was beyond its limit by {excess}")
+    smallest = {"name": "x", "seats": 1, "price": 1}
+    for name, limits in ((other, largest), (draw.word(), smallest)):
+        added = expect(lab.put(f"{API}/concerts/{name}", limits, headers=STAFF), 201, "every field was at its limit")
+        expect_fields(added.json(), {"id": name, **limits}, "the new concert")
+    lab.hint(TWICE)
+    url = f"{API}/concerts/{draw.word()}"
+    rivals = [("PUT", url, CONCERT | {"name": draw.name()}, STAFF) for _ in range(2)]
+    lab.compare(box_office, {}, [rivals, ("GET", url)])
 
 
 @pytest.mark.points(2)
-def test_paging(lab):
+def test_paging(lab, draw):
     """The list of concerts comes in pages, even while concerts are added"""
-    names = [f"gig{number}" for number in range(11, 23)]
-    added = {name: add_concert(lab, name) for name in names[::2] + names[1::2]}
+    size = draw.integer(3, 7)
+    # After a full last page, `next` could be null or lead to an empty page.
+    count = draw.choice(number for number in range(11, 15) if number % size)
+    names = sorted(draw.word() for _ in range(count + 1))
+    latecomer = names.pop(draw.integer(0, size - 1))
+    added = {name: add_concert(lab, name) for name in draw.shuffled(names)}
     lab.hint("`limit` is 10 by default, and must be between 1 and 50.")
     first = listed(lab.get(f"{API}/concerts"), "concerts")
-    assert len(first) == 10, f"there were 12 concerts, and GET /concerts returned {len(first)}, expected 10"
-    for limit, status in ((0, 422), (51, 422), (50, 200)):
+    assert len(first) == 10, f"there were {count} concerts, and GET /concerts returned {len(first)}, expected 10"
+    for limit, status in ((0, 422), (51, 422), (draw.integer(52, 999), 422), (1, 200), (50, 200)):
         expect(lab.get(f"{API}/concerts?limit={limit}"), status)
     lab.hint(KEYSET)
-    pages, path = [], "/concerts?limit=5"
-    while path is not None and len(pages) < 5:
+    expected = [names[start : start + size] for start in range(0, count, size)]
+    pages, path = [], f"/concerts?limit={size}"
+    while path is not None and len(pages) <= len(expected):
         response = lab.get(API + path)
         pages.append([concert.get("id") for concert in listed(response, "concerts")])
         path = response.json().get("next", "")
         assert path is None or str(path).startswith("/"), f"`next` was {path!r}, expected a path or null"
         if len(pages) == 1:
-            add_concert(lab, "gig10")
-    expected = [names[:5], names[5:10], names[10:]]
-    assert pages == expected, f"gig10 was added after the first page, and the pages were {pages}, expected {expected}"
-    expect_fields(first[0], added["gig11"], "the first concert in the list")
+            add_concert(lab, latecomer)
+    assert pages == expected, (
+        f"{latecomer} was added after the first page, and the pages were {pages}, expected {expected}"
+    )
+    expect_fields(first[0], added[names[0]], "the first concert in the list")
 
 
 @pytest.mark.points(2)
-def test_orders(lab):
+def test_orders(lab, draw):
     """A valid order is stored with its total, and an invalid one is refused"""
-    add_concert(lab)
-    placed = order(lab, quantity=6)
-    lab.hint(SHAPE)
-    expected = {"id": id_of(placed), "concert": "jazz", "quantity": 6, "total": 6 * PRICE}
-    shown = expect(lab.get(f"{API}/orders/{expected['id']}", MIA), 200)
-    for response in (placed, shown):
-        expect_fields(response.json(), expected, f"the order from {response.method}")
-        status = response.json().get("status")
-        assert status in ("reserved", "paid"), f"the new order's status was {status!r}, expected 'reserved'"
+    concert = add_drawn_concert(lab, draw)
+    name, card = concert["id"], f"tok_{draw.word()}"
+    accepted = {}
+    for quantity, length in zip(draw.integers(1, 6, count=3), (len(card), draw.integer(11, 99), 100)):
+        placed = order(lab, concert=name, quantity=quantity, card=card.ljust(length, "x"))
+        lab.hint(SHAPE)
+        order_id = id_of(placed, f"a customer ordered {quantity} of 100 seats, with a card of {length} characters")
+        expected = {"id": order_id, "concert": name, "quantity": quantity, "total": quantity * concert["price"]}
+        accepted[order_id] = expected
+        shown = expect(lab.get(f"{API}/orders/{order_id}", MIA), 200)
+        for response in (placed, shown):
+            expect_fields(response.json(), expected, f"the order from {response.method}")
+            status = response.json().get("status")
+            assert status in ("reserved", "paid"), f"the new order's status was {status!r}, expected 'reserved'"
     for response in (placed, shown, lab.get(f"{API}/orders", MIA)):
-        assert CARD not in response.text, f"{response.method} {response.url} revealed the card, expected it left out"
+        assert card not in response.text, f"{response.method} {response.url} revealed the card, expected it left out"
     lab.hint(LIMITS)
-    for bad in lab.bad_inputs(wish()):
+    for bad in lab.bad_inputs(new_order(concert=name)):
         expect(lab.post(f"{API}/orders", body=bad.body, headers=MIA | JSON), 422, f"a customer sent {bad}")
-    expect(order(lab, quantity=7), 422, "a customer ordered 7 tickets")
-    expect(order(lab, card="x" * 101), 422, "the card had 101 characters")
-    expect(order(lab, concert="folk"), 422, "a customer ordered tickets for an unknown concert")
+    for quantity in (7, draw.integer(8, 80), draw.integer(-80, -2)):
+        expect(order(lab, concert=name, quantity=quantity), 422, f"a customer ordered {quantity} tickets")
+    expect(order(lab, concert=name, card="x" * 101), 422, "the card had 101 characters")
+    unknown = draw.word()
+    expect(order(lab, concert=unknown), 422, f"a customer ordered tickets for {unknown}, which nobody had added")
     lab.hint("`GET /orders` lists the accepted orders, and no others. An unknown ID gets a 404, whatever its form.")
     stored = orders_of(lab)
-    assert len(stored) == 1, f"one order was accepted, and GET /orders listed {len(stored)}, expected 1"
-    expect_fields(stored[0], expected, "the order in the list")
-    expect(lab.get(f"{API}/orders/unknown", MIA), 404)
+    assert len(stored) == 3, f"three orders were accepted, and GET /orders listed {len(stored)}, expected 3"
+    by_id = {str(entry.get("id")): entry for entry in stored}
+    for order_id, expected in accepted.items():
+        expect_fields(by_id.get(order_id), expected, f"order {order_id} in the list")
+    expect(lab.get(f"{API}/orders/{draw.word()}", MIA), 404)
 
 
 @pytest.mark.points(2)
-def test_access(lab):
+def test_access(lab, draw):
     """Only staff add concerts, and customers see only their own orders"""
     add_concert(lab)
-    mias, bens = buy(lab), buy(lab, BEN)
+    (owner, as_owner), (other, as_other) = draw_customer(draw), draw_customer(draw)
+    owners, others = buy(lab, as_owner), buy(lab, as_other)
+    url = f"{API}/concerts/{draw.word()}"
     lab.hint(TOKEN)
     invalid = {
         "there was no token": {},
-        "the token was signed with another key": signed("x" * 40, sub="mia", role="staff"),
-        "the token had expired": signed(sub="mia", role="staff", exp=1_000_000_000),
-        "the token had no `exp`": signed(sub="mia", role="staff", exp=None),
+        "the token was signed with another key": signed(draw.word() * 7, sub=owner, role="staff"),
+        "the token had expired": signed(sub=owner, role="staff", exp=draw.integer(1_000_000_000, 1_500_000_000)),
+        "the token had no `exp`": signed(sub=owner, role="staff", exp=None),
         "the token had no `sub`": signed(role="staff"),
     }
     for story, headers in invalid.items():
-        expect(lab.put(f"{API}/concerts/folk", CONCERT, headers=headers), 401, story)
+        expect(lab.put(url, CONCERT, headers=headers), 401, story)
         expect(order(lab, headers), 401, story)
-        for path in ("/orders", f"/orders/{mias}"):
+        for path in ("/orders", f"/orders/{owners}"):
             expect(lab.get(API + path, headers), 401, story)
     lab.hint("Only a token whose `role` is `staff` may add a concert.")
-    for headers in (MIA, signed(sub="mia", role="fan")):
-        expect(lab.put(f"{API}/concerts/folk", CONCERT, headers=headers), 403, "a customer added a concert")
+    for role, status in ((None, 403), (draw.word(), 403), ("staff", 201)):
+        story = f"{owner} added a concert, with {f'the role {role}' if role else 'no role'}"
+        expect(lab.put(url, CONCERT, headers=signed(sub=owner, role=role)), status, story)
     lab.hint(OWNER)
-    expect(lab.get(f"{API}/orders/{mias}", BEN), 404, "ben asked for mia's order")
-    seen = [one.get("id") for one in orders_of(lab, BEN)]
-    assert seen == [bens], f"mia and ben had one order each, and ben's list had {seen}, expected {[bens]}"
+    expect(lab.get(f"{API}/orders/{owners}", as_other), 404, f"{other} asked for {owner}'s order")
+    seen = [entry.get("id") for entry in orders_of(lab, as_other)]
+    assert seen == [others], f"{owner} and {other} had one order each, and {other}'s list had {seen}, expected {[others]}"
 
 
 @pytest.mark.points(2)
 @pytest.mark.races(schedules=2)
-def test_never_oversold(lab):
+def test_never_oversold(lab, draw):
     """In a rush, every seat is sold, and none twice"""
-    add_concert(lab, seats=9)
-    add_concert(lab, "folk", seats=1)
+    quantity, lucky = draw.integer(2, 6), draw.integer(2, 4)
+    spare = draw.integer(1, quantity - 1)
+    seats = lucky * quantity + spare
+    name = add_drawn_concert(lab, draw, seats)["id"]
+    other = draw.word()
+    url = f"{API}/concerts/{other}"
+    details = {"name": draw.name(), "seats": draw.integer(6, 11), "price": draw.integer(1, 100_000)}
+    add_other = ("PUT", url, details, STAFF)
+    lab.hint(TWICE)
+    lab.compare(box_office, {}, [[add_other, add_other]])
     lab.hint(SEATS)
-    rush = lab.burst(f"{API}/orders", times=10, method="POST", json=wish(2), headers=MIA)
-    story = "ten orders of 2 tickets arrived at once, for 9 seats"
+    rush = lab.burst(f"{API}/orders", times=10, method="POST", json=new_order(quantity, name), headers=MIA)
+    story = f"ten orders of {quantity} tickets arrived at once, for {seats} seats"
     accepted = sum(expect(response, (201, 409), story).ok for response in rush)
-    assert accepted == 4, f"{story}; {accepted} were accepted, expected 4"
+    assert accepted == lucky, f"{story}; {accepted} were accepted, expected {lucky}"
     stored = len(orders_of(lab))
-    assert stored == 4, f"{story}; 4 were accepted, and GET /orders listed {stored}, expected 4"
-    buy(lab, BEN, "one seat was left, and ben ordered it", quantity=1)
-    expect(order(lab, BEN, quantity=1), 409, "jazz was sold out")
-    buy(lab, BEN, "jazz was sold out, and ben ordered the free seat of folk", quantity=1, concert="folk")
+    assert stored == lucky, f"{story}; {lucky} were accepted, and GET /orders listed {stored}, expected {lucky}"
+    buy(lab, BEN, f"{spare} of {seats} seats were free, and ben ordered {spare}", quantity=spare, concert=name)
+    expect(order(lab, BEN, quantity=1, concert=name), 409, f"{name} was sold out")
+    lab.hint(f"{SEATS} A repeated PUT frees no seats, and an order does not change the concert.")
+    orders = [("POST", f"{API}/orders", new_order(tickets, other), BEN) for tickets in draw.integers(1, 6)]
+    steps = draw.sequence([*orders, add_other], twice=2)
+    lab.compare(box_office, {other: (details, details["seats"])}, [*steps, ("GET", url)])
 
 
 @pytest.mark.points(2)
-def test_survives_a_crash(lab):
+def test_survives_a_crash(lab, draw):
     """Concerts, orders and taken seats survive a crash of all your services"""
-    jazz = add_concert(lab, seats=3)
-    before = buy(lab)
+    taken, free = draw.integer(1, 6), draw.integer(1, 5)
+    concert = add_drawn_concert(lab, draw, seats=taken + free)
+    name = concert["id"]
+    before = buy(lab, concert=name, quantity=taken)
     services = crash_all(lab)
     start_again(lab, services)
     lab.hint(VOLUME)
     story = f"{', '.join(services)} crashed and restarted"
-    expect_fields(expect(lab.get(f"{API}/concerts/jazz"), 200, story).json(), jazz, "the concert")
-    expect(order(lab), 409, f"{story} with 1 seat left, and a customer ordered 2")
-    after = buy(lab, story=f"{story} with 1 seat left, and a customer ordered it", quantity=1)
-    for name, quantity in ((before, 2), (after, 1)):
-        found = expect(lab.get(f"{API}/orders/{name}", MIA), 200, story).json()
-        expect_fields(found, {"id": name, "quantity": quantity}, f"{story}, and the order")
+    expect_fields(expect(lab.get(f"{API}/concerts/{name}"), 200, story).json(), concert, "the concert")
+    ordered = f"{story} with {free} of {taken + free} seats free, and a customer ordered"
+    expect(order(lab, concert=name, quantity=free + 1), 409, f"{ordered} {free + 1}")
+    after = buy(lab, story=f"{ordered} {free}", concert=name, quantity=free)
+    for order_id, quantity in ((before, taken), (after, free)):
+        found = expect(lab.get(f"{API}/orders/{order_id}", MIA), 200, story).json()
+        expect_fields(found, {"id": order_id, "quantity": quantity}, f"{story}, and the order")

@@ -3,7 +3,7 @@
 import concerts
 import ledger
 from auth import TokenDep
-from fastapi import APIRouter
+from fastapi import APIRouter, HTTPException
 from ledger import Order
 from models import NewOrder, PublicOrder, Sale
 
@@ -14,7 +14,10 @@ router = APIRouter()
 def place(new: NewOrder, token: TokenDep) -> Order:
     concert = concerts.find(new.concert, status_if_unknown=422)
     sale = Sale(**new.model_dump(), seats=concert.seats, price=concert.price)
-    return ledger.reserve(sale, token["sub"])
+    try:
+        return ledger.reserve(sale, token["sub"])
+    except ledger.SoldOutError:
+        raise HTTPException(409, "too few seats are left") from None
 
 
 @router.get("/orders", response_model=dict[str, list[PublicOrder]])
@@ -24,4 +27,7 @@ def show_all(token: TokenDep) -> dict:
 
 @router.get("/orders/{order_id}", response_model=PublicOrder)
 def show(order_id: str, token: TokenDep) -> Order:
-    return ledger.find(order_id, token["sub"])
+    order = ledger.find(order_id, token["sub"])
+    if order is None:
+        raise HTTPException(404, "there is no such order")
+    return order

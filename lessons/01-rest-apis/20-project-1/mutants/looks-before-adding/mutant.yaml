@@ -1,0 +1,2 @@
+fails: [test_never_oversold]
+hint: Let the primary key decide
