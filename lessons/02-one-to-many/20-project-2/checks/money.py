@@ -15,15 +15,16 @@ SPLIT = "Move the orders into a service of their own. Let api pass each order on
 
 def charges(lab, name):
     """The amounts that were charged for an order."""
-    return [one["amount"] for one in listed(lab.get(f"{PAYMENTS}/charges"), "charges") if one["order"] == name]
+    found = listed(lab.get(f"{PAYMENTS}/charges"), "charges")
+    return [charge["amount"] for charge in found if charge["order"] == name]
 
 
-def expect_status(lab, name, status, story, within=SOON):
+def expect_status(lab, name, status, story, within=SOON, headers=MIA):
     __tracebackhide__ = True
     seen = []
 
     def has_it():
-        seen.append(lab.get(f"{API}/orders/{name}", MIA))
+        seen.append(lab.get(f"{API}/orders/{name}", headers))
         return seen[-1].ok and seen[-1].json().get("status") == status
 
     if not lab.wait(has_it, within=within, every=0.5):
@@ -42,8 +43,8 @@ def expect_charged_once(lab, name, story, total=2 * PRICE):
 def order_takers(lab):
     """The learner's services to which api has passed an order."""
     __tracebackhide__ = True
-    requests = lab.events("http.request", from_="api")
-    found = services_of(lab, (one.to for one in requests if CARD in getattr(one.body, "text", ""))) - {"api"}
+    calls = lab.events("http.request", from_="api")
+    found = services_of(lab, (call.to for call in calls if CARD in getattr(call.body, "text", ""))) - {"api"}
     lab.hint(SPLIT)
     assert found, "a customer ordered, and api passed the order to no other service of yours, expected it to"
     return sorted(found)

@@ -2,7 +2,8 @@
 
 import pytest
 from audience import (
-    API, BEN, MIA, PRICE, add_concert, buy, expect, expect_fields, id_of, listed, order, services_of, start_again, wish,
+    API, BEN, MIA, add_concert, add_drawn_concert, buy, expect, expect_fields, id_of, listed, new_order, order,
+    services_of, start_again,
 )  # fmt: skip
 from money import (
     DECLINED, ONCE, PAY, SOON, UNAVAILABLE, charges, expect_charged_once, expect_status, order_takers,
@@ -22,11 +23,13 @@ GATEWAY = "Catch the HTTP client's errors in api, and return a 502, 503 or 504 w
 
 
 @pytest.mark.points(2)
-def test_takes_payment(lab):
+def test_takes_payment(lab, draw):
     """An order is charged its total, once, and becomes paid"""
-    add_concert(lab)
-    add_concert(lab, "folk", price=900)
-    totals = {buy(lab): 2 * PRICE, buy(lab, concert="folk", quantity=3): 2700}
+    totals = {}
+    for quantity in draw.integers(1, 6, count=3):
+        concert = add_drawn_concert(lab, draw)
+        name = buy(lab, concert=concert["id"], quantity=quantity, card=f"tok_{draw.word()}")
+        totals[name] = quantity * concert["price"]
     lab.hint(PAY)
     for name in totals:
         expect_status(lab, name, "paid", "a customer ordered with a good card")
@@ -37,34 +40,46 @@ def test_takes_payment(lab):
 
 
 @pytest.mark.points(2)
-def test_declined_card(lab):
+def test_declined_card(lab, draw):
     """A declined order gives its seats back"""
-    add_concert(lab, seats=2)
+    half = draw.integer(1, 3)
+    seats = 2 * half
+    concert = add_drawn_concert(lab, draw, seats)["id"]
     lab.hint("An order whose card is declined is still an order: return a 201, and let its status tell the rest.")
-    name = buy(lab, story="a customer ordered with a card that is declined", card=DECLINED)
+    pair = lab.burst(f"{API}/orders", times=2, method="POST", json=new_order(half, concert, DECLINED), headers=MIA)
+    names = [id_of(response, "two orders arrived at once, with a card that is declined") for response in pair]
     lab.hint(PAY)
-    expect_status(lab, name, "declined", "the provider declines this card")
-    assert not charges(lab, name), "the order's card is declined, and another was charged, expected no charge"
+    for name in names:
+        expect_status(lab, name, "declined", "the provider declines this card")
+        assert not charges(lab, name), "the order's card is declined, and another was charged, expected no charge"
+    story = f"orders for all {seats} seats had been declined"
+    card = f"tok_{draw.word()}"
+    with lab.fault("http_abort", httpStatus=402, to="payments"):
+        lab.hint(RELEASE)
+        name = buy(lab, story=f"{story}, and mia ordered them again", concert=concert, quantity=seats, card=card)
+        lab.hint(PAY)
+        expect_status(lab, name, "declined", f"the provider returned 402 for the card {card}")
     lab.hint(RELEASE)
-    buy(lab, BEN, "an order for the only 2 seats was declined, and ben ordered them")
-    expect(order(lab, quantity=1), 409, "ben had taken the only 2 seats after a declined order")
+    buy(lab, BEN, f"{story}, and ben ordered them", concert=concert, quantity=seats)
+    expect(order(lab, concert=concert, quantity=1), 409, f"{story}, and then ben had taken them")
 
 
 @pytest.mark.points(2)
-def test_provider_fails(lab):
+def test_provider_fails(lab, draw):
     """If the provider fails, the order keeps its seats and stays reserved"""
-    for number, (story, fault) in enumerate([
-        ("the provider returned 500", {"type": "http_abort", "httpStatus": 500}),
-        ("the provider returned 429", {"type": "http_abort", "httpStatus": 429}),
-        ("the provider refused connections", {"type": "down"}),
-    ]):  # fmt: skip
-        concert = add_concert(lab, f"gig{number}", seats=2)["id"]
+    statuses = (draw.choice((500, 502, 503, 504)), draw.choice((400, 401, 403, 404, 409, 422)), 429)
+    faults = {f"the provider returned {status}": {"type": "http_abort", "httpStatus": status} for status in statuses}
+    faults["the provider refused connections"] = {"type": "down"}
+    for story, fault in faults.items():
+        seats = draw.integer(1, 6)
+        concert = add_drawn_concert(lab, draw, seats)["id"]
         lab.hint(UNKNOWN)
         with lab.fault(**fault, to="payments"):
-            name = buy(lab, story=story, concert=concert)
+            name = buy(lab, story=story, concert=concert, quantity=seats)
             lab.sleep(3)
             expect_status(lab, name, "reserved", story, within=0)
-            expect(order(lab, BEN, concert=concert), 409, f"{story}, and a reserved order held the only 2 seats")
+            refused = order(lab, BEN, concert=concert, quantity=1)
+            expect(refused, 409, f"{story}, and a reserved order held every seat")
     lab.assert_no_leak()
     add_concert(lab)
     name = buy(lab)
@@ -73,25 +88,26 @@ def test_provider_fails(lab):
 
 
 @pytest.mark.points(2)
-def test_pays_concurrently(lab):
+def test_pays_concurrently(lab, draw):
     """Orders do not queue up behind a slow provider"""
-    add_concert(lab)
+    concert, quantity = add_drawn_concert(lab, draw), draw.integer(2, 6)
+    body = new_order(quantity, concert["id"])
     story = "eight orders arrived at once, and each charge took 1.3 s"
     lab.hint(TOGETHER)
     with lab.fault("http_delay", fixedDelay=1000, to="payments"):
-        begun = lab.now
-        rush = lab.burst(f"{API}/orders", times=8, method="POST", json=wish(), headers=MIA)
+        started = lab.now
+        rush = lab.burst(f"{API}/orders", times=8, method="POST", json=body, headers=MIA)
         names = [id_of(response, story) for response in rush]
-        lab.sleep(max(0, begun + SOON - lab.now))
+        lab.sleep(max(0, started + SOON - lab.now))
         slowest = max(response.elapsed for response in rush)
         assert slowest <= SOON, f"{story}; the last response took {slowest:.1f} s, expected at most {SOON} s"
-        paid = sum(one.get("status") == "paid" for one in listed(lab.get(f"{API}/orders", MIA), "orders"))
+        paid = sum(entry.get("status") == "paid" for entry in listed(lab.get(f"{API}/orders", MIA), "orders"))
         if not paid:
             lab.hint(PAY)
         assert paid == 8, f"{story}; after {SOON} s, {paid} were paid, expected 8"
     lab.hint(ONCE)
     for name in names:
-        expect_charged_once(lab, name, story)
+        expect_charged_once(lab, name, story, quantity * concert["price"])
 
 
 @pytest.mark.points(2)
@@ -100,7 +116,7 @@ def test_browsing_survives(lab):
     jazz, folk = add_concert(lab), add_concert(lab, "folk")
     name = buy(lab)
     lab.sleep(SOON)
-    payers = services_of(lab, (one.from_ for one in lab.events("http.request", to="payments")))
+    payers = services_of(lab, (call.from_ for call in lab.events("http.request", to="payments")))
     selling = order_takers(lab)
     selling += sorted(payers - set(selling))
     assert "api" not in selling, "api called the payment provider itself, expected another service of yours to"
@@ -109,7 +125,7 @@ def test_browsing_survives(lab):
     story = f"{', '.join(selling)} had crashed"
     lab.hint(BROWSE)
     expect_fields(expect(lab.get(f"{API}/concerts/folk"), 200, story).json(), folk, "the concert")
-    found = [one.get("id") for one in listed(expect(lab.get(f"{API}/concerts"), 200, story), "concerts")]
+    found = [entry.get("id") for entry in listed(expect(lab.get(f"{API}/concerts"), 200, story), "concerts")]
     assert found == [folk["id"], jazz["id"]], f"{story}, and GET /concerts listed {found}, expected folk and jazz"
     lab.hint(GATEWAY)
     for response in (order(lab), lab.get(f"{API}/orders", MIA), lab.get(f"{API}/orders/{name}", MIA)):
