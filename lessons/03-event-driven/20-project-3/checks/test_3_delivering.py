@@ -1,8 +1,8 @@
 """Milestone 3: an event for each paid order, and one email for each event."""
 
 import pytest
-from audience import add_concert, buy, crash_all, expect_fields, start_again
-from money import DECLINED
+from audience import add_concert, add_drawn_concert, buy, crash_all, draw_customer, expect_fields, start_again
+from money import DECLINED, PAY, expect_status
 from tickets import (
     CATCH_UP, CONSUME, PROMPTLY, PUBLISH, TOPIC, expect_event, expect_tickets, messages, paid_order,
 )  # fmt: skip
@@ -31,13 +31,17 @@ def warm_up(lab):
 
 
 @pytest.mark.points(2)
-def test_announces_paid_orders(lab):
+def test_announces_paid_orders(lab, draw):
     """Each paid order is published by the contract, and no other is"""
     add_concert(lab)
     unpaid = {buy(lab, card=DECLINED): "declined"}
-    name = paid_order(lab)
+    customer, headers = draw_customer(draw)
+    details = {"concert": add_drawn_concert(lab, draw)["id"], "quantity": draw.integer(1, 6)}
+    name = buy(lab, headers, **details)
+    lab.hint(PAY)
+    expect_status(lab, name, "paid", f"{customer} ordered with a good card", headers=headers)
     lab.hint(PUBLISH)
-    expect_event(lab, name, "an order was paid", PROMPTLY)
+    expect_event(lab, name, "an order was paid", PROMPTLY, customer, **details)
     with lab.fault("http_abort", httpStatus=503, to="payments"):
         unpaid[buy(lab)] = "still reserved"
         lab.sleep(6)
@@ -49,20 +53,25 @@ def test_announces_paid_orders(lab):
 
 
 @pytest.mark.points(2)
-def test_sends_tickets(lab):
+def test_sends_tickets(lab, draw):
     """Each order in the topic gets one email, whoever published it and however often"""
-    own = warm_up(lab)
-    sold = {"customer": "ben", "concert": "jazz", "quantity": 4}
-    for name in ("box-1", "box-1", "box-2"):
-        lab.publish("kafka", TOPIC, json={"order": name, **sold, "till": 3}, key=name)
-    story = "the box office published box-1 twice, and box-2"
+    sold = {warm_up(lab): ("mia", "jazz", 2)}
+    repeated, single = draw.id("box-"), draw.id("box-")
+    for name in (repeated, single):
+        sold[name] = draw.word(), add_drawn_concert(lab, draw)["id"], draw.integer(1, 6)
+    further = {draw.word(): draw.integer(1, 9)}
+    for name in draw.shuffled([repeated, repeated, single]):
+        customer, concert, quantity = sold[name]
+        event = {"order": name, "customer": customer, "concert": concert, "quantity": quantity, **further}
+        lab.publish("kafka", TOPIC, json=event, key=name)
+    story = f"the box office published {repeated} twice, and {single} once"
     lab.hint(f"{CONSUME} The box office's orders are not in your database, so use what the message says.")
-    for name in ("box-2", "box-1"):
+    for name in (single, repeated):
         expect_tickets(lab, name, story, PROMPTLY)
     lab.sleep(3)
-    for name, to, quantity in ((own, "mia", 2), ("box-1", "ben", 4)):
+    for name, (customer, concert, quantity) in sold.items():
         email = expect_tickets(lab, name, story, 0)
-        expect_fields(email, {"to": to, "concert": "jazz", "quantity": quantity}, f"the email for {name}")
+        expect_fields(email, {"to": customer, "concert": concert, "quantity": quantity}, f"the email for {name}")
 
 
 @pytest.mark.points(2)
@@ -96,8 +105,8 @@ def test_event_survives_a_crash(lab):
     lab.hint(OUTBOX)
     expect_event(lab, name, story, CATCH_UP)
     lab.hint(COMMIT)
-    for one in (name, first):
-        expect_tickets(lab, one, story, CATCH_UP)
+    for order_id in (name, first):
+        expect_tickets(lab, order_id, story, CATCH_UP)
 
 
 @pytest.mark.points(2)

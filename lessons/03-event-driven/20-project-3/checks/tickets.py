@@ -26,10 +26,11 @@ def paid_order(lab, story="a customer ordered with a good card"):
 
 
 def messages(lab, name):
-    return [one for one in lab.messages("kafka", TOPIC) if name == one.key or f'"{name}"' in one.body.text]
+    found = lab.messages("kafka", TOPIC)
+    return [message for message in found if name == message.key or f'"{name}"' in message.body.text]
 
 
-def expect_event(lab, name, story, within):
+def expect_event(lab, name, story, within, customer="mia", concert="jazz", quantity=2):
     __tracebackhide__ = True
     found = lab.wait(lambda: messages(lab, name), within=within, every=1)
     assert found, f"{story}; after {within} s, {TOPIC} had no message for the order, expected one"
@@ -42,12 +43,13 @@ def expect_event(lab, name, story, within):
             event = json.loads(text)
         except ValueError:
             event = text
-        expect_fields(event, {"order": name, "customer": "mia", "concert": "jazz", "quantity": 2}, "the message")
+        expected = {"order": name, "customer": customer, "concert": concert, "quantity": quantity}
+        expect_fields(event, expected, "the message")
     return found
 
 
 def emails(lab, name):
-    return [one for one in listed(lab.get(f"{MAIL}/emails"), "emails") if one["order"] == name]
+    return [email for email in listed(lab.get(f"{MAIL}/emails"), "emails") if email["order"] == name]
 
 
 def expect_tickets(lab, name, story, within):

@@ -3,9 +3,12 @@
 from uuid import uuid4
 
 from database import connect
-from fastapi import HTTPException
 from models import Sale
 from sqlmodel import Field, SQLModel, func, select
+
+
+class SoldOutError(Exception):
+    """Too few seats are left for an order."""
 
 
 class Order(SQLModel, table=True):
@@ -37,7 +40,7 @@ def reserve(sale: Sale, customer: str) -> Order:
         session.add(order)
         session.flush()
         if session.exec(taken).one() > sale.seats:
-            raise HTTPException(409, "too few seats are left")
+            raise SoldOutError
         session.commit()
     return order
 
@@ -54,8 +57,6 @@ def search(*conditions) -> list[Order]:
         return list(session.exec(select(Order).where(*conditions)))
 
 
-def find(order_id: str, customer: str) -> Order:
+def find(order_id: str, customer: str) -> Order | None:
     found = search(Order.id == order_id, Order.customer == customer)
-    if not found:
-        raise HTTPException(404, "there is no such order")
-    return found[0]
+    return found[0] if found else None
