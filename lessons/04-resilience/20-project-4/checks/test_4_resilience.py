@@ -4,7 +4,8 @@ from contextlib import nullcontext
 
 import pytest
 from audience import (
-    API, BEN, MIA, add_concert, buy, crash_all, expect, id_of, order, orders_of, start_again, wish,
+    API, BEN, MIA, add_concert, add_drawn_concert, buy, crash_all, expect, id_of, new_order, order, orders_of,
+    start_again,
 )  # fmt: skip
 from money import DECLINED, UNAVAILABLE, expect_charged_once, expect_status, order_takers
 from tickets import CATCH_UP, expect_tickets
@@ -15,7 +16,6 @@ PATIENCE = 2
 SETTLED = 30
 CALLS = 30
 LOST = {"type": "timeout", "timeout": 0, "direction": "downstream"}
-FAILING = {"type": "http_abort", "httpStatus": 503}
 
 REPLAY = (
     "Store the key with the order, under a unique constraint on customer and key. Look for a repeat before you "
@@ -35,41 +35,46 @@ def keyed(key, customer=MIA):
 
 
 @pytest.mark.points(2)
-def test_resent_order(lab):
+@pytest.mark.races(schedules=1)
+def test_resent_order(lab, draw):
     """An order that the app resends is stored and charged once"""
-    add_concert(lab, seats=6)
+    quantity = draw.integer(1, 6)
+    concert = add_drawn_concert(lab, draw, seats=3 * quantity)
+    details = {"concert": concert["id"], "quantity": quantity}
+    key, times = draw.id("k-"), draw.integer(3, 5)
     lab.hint(REPLAY)
-    copies = lab.burst(f"{API}/orders", times=3, method="POST", json=wish(), headers=keyed("k-1"))
-    story = "three copies of an order arrived at once, with the same key"
+    bens = buy(lab, keyed(key, BEN), f"ben ordered with the key {key}", **details)
+    earlier = buy(lab, keyed(draw.id("k-")), "mia ordered with another key", **details)
+    copies = lab.burst(f"{API}/orders", times=times, method="POST", json=new_order(**details), headers=keyed(key))
+    story = f"{times} copies of mia's order for the last seats arrived at once, with the key {key}"
     names = {id_of(response, story) for response in copies}
     assert len(names) == 1, f"{story}, and got {len(names)} different IDs, expected one"
     [name] = names
-    add_concert(lab, "folk")
-    for change in ({"quantity": 1}, {"concert": "folk"}, {"card": "tok_other"}):
-        expect(order(lab, keyed("k-1"), **change), 422, f"mia reused her key with {change}")
-    bens = buy(lab, keyed("k-1", BEN), "ben happened to use the same key as mia")
-    second = buy(lab, keyed("k-2"), "mia ordered the last 2 seats with a new key")
-    assert len({name, bens, second}) == 3, "another customer or another key got an existing order, expected a new one"
-    for one in (name, second):
-        expect_status(lab, one, "paid", "a customer ordered with a key")
+    assert len({name, bens, earlier}) == 3, "another customer or another key got an existing order, expected a new one"
+    other = add_drawn_concert(lab, draw)["id"]
+    for change in ({"quantity": quantity % 6 + 1}, {"concert": other}, {"card": f"tok_{draw.word()}"}):
+        expect(order(lab, keyed(key), **details | change), 422, f"mia reused her key with {change}")
+    for order_id in (name, earlier):
+        expect_status(lab, order_id, "paid", "a customer ordered with a key")
     start_again(lab, crash_all(lab))
     lab.hint(REPLAY)
-    story = "the concert had sold out, your services had restarted, and the app resent the first order"
-    again = buy(lab, keyed("k-1"), story)
+    story = "the concert had sold out, your services had restarted, and the app resent the last order"
+    again = buy(lab, keyed(key), story, **details)
     assert again == name, f"{story}; it got the ID {again}, expected {name}"
     lab.sleep(2)
-    expect_charged_once(lab, name, story)
+    expect_charged_once(lab, name, story, quantity * concert["price"])
 
 
 @pytest.mark.points(2)
-def test_silent_selling_side(lab):
+def test_silent_selling_side(lab, draw):
     """If the selling side goes silent, the app hears so in time, and can resend"""
     add_concert(lab)
     buy(lab)
+    headers = keyed(draw.id("k-"))
     faults = [lab.arm(**LOST, from_="api", to=service) for service in order_takers(lab)]
     story = "the responses of the selling side were lost"
     lab.hint(DEADLINE)
-    for response in (order(lab, keyed("k-1")), lab.get(f"{API}/orders", MIA)):
+    for response in (order(lab, headers), lab.get(f"{API}/orders", MIA)):
         assert response.elapsed <= PATIENCE, (
             f"{story}, and {response.method} /orders took {response.elapsed:.1f} s, expected at most {PATIENCE} s"
         )
@@ -78,8 +83,8 @@ def test_silent_selling_side(lab):
     for fault in faults:
         fault.clear()
     lab.hint(REPLAY)
-    lab.wait(lambda: order(lab, keyed("k-1")).ok, within=SETTLED, every=1)
-    buy(lab, keyed("k-1"), f"{story}, and the app resent its order for {SETTLED} s after that had ended")
+    lab.wait(lambda: order(lab, headers).ok, within=SETTLED, every=1)
+    buy(lab, headers, f"{story}, and the app resent its order for {SETTLED} s after that had ended")
     count = len(orders_of(lab))
     assert count == 2, f"{story}, and the app resent its second order; mia had {count} orders, expected 2"
 
@@ -111,18 +116,20 @@ def test_charged_once(lab):
 
 
 @pytest.mark.points(2)
-def test_long_outage(lab):
+def test_long_outage(lab, draw):
     """A failing provider gets few calls, and the order is paid soon after it recovers"""
     add_concert(lab)
-    with lab.fault(**FAILING, to="payments"):
+    status, seconds = draw.choice((500, 502, 503, 504)), draw.integer(62, 78)
+    story = f"the provider returned {status}"
+    with lab.fault("http_abort", httpStatus=status, to="payments"):
         name = buy(lab)
         lab.sleep(60)
         calls = len(lab.events("http.request", to="payments"))
         lab.hint(BACKOFF)
-        assert calls <= CALLS, f"the provider returned 503, and got {calls} calls in a minute, expected at most {CALLS}"
-        lab.sleep(10)
+        assert calls <= CALLS, f"{story}, and got {calls} calls in a minute, expected at most {CALLS}"
+        lab.sleep(seconds - 60)
     lab.hint(FINISH)
-    expect_status(lab, name, "paid", "the provider returned 503 for 70 s, and recovered", within=SETTLED)
+    expect_status(lab, name, "paid", f"{story} for {seconds} s, and recovered", within=SETTLED)
 
 
 @pytest.mark.points(2)

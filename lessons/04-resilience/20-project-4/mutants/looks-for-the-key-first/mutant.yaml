@@ -1,0 +1,2 @@
+fails: [test_resent_order]
+hint: under a unique constraint
