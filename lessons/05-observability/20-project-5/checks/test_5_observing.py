@@ -7,7 +7,7 @@ import json
 import re
 
 import pytest
-from audience import API, BEN, CARD, MIA, STAFF, add_concert, buy, expect, listed, order, own_services
+from audience import API, BEN, CARD, MIA, STAFF, add_concert, buy, draw_customer, expect, listed, order, own_services
 from money import DECLINED, expect_status, order_takers
 from tickets import PROMPTLY, expect_tickets, messages
 
@@ -55,6 +55,11 @@ def expect_entry(lab, service, response, request_id, fields):
     )
 
 
+def draw_hex(draw, digits):
+    """An ID for a trace or a span, which must not be all zeros."""
+    return "".join(f"{draw.integer(1, 0xFFFF):04x}" for _ in range(digits // 4))
+
+
 def samples(lab):
     """The samples at /metrics: (name, labels, value)."""
     __tracebackhide__ = True
@@ -66,22 +71,25 @@ def samples(lab):
 
 
 @pytest.mark.points(2)
-def test_logs(lab):
+def test_logs(lab, draw):
     """A request can be followed through the logs by its ID, and no log has a secret"""
     add_concert(lab)
-    placed = expect(order(lab, MIA | {"X-Request-ID": "r-placed"}), 201)
-    refused = expect(order(lab, MIA | {"X-Request-ID": "r-refused"}, quantity=7), 422)
-    unnamed = [lab.get(f"{API}/concerts/folk"), lab.get(f"{API}/orders")]
+    given = [draw.id("r-"), draw.word()]
+    placed = expect(order(lab, MIA | {"X-Request-ID": given[0]}), 201)
+    refused = expect(order(lab, MIA | {"X-Request-ID": given[1]}, quantity=7), 422)
+    unnamed = [lab.get(f"{API}/concerts/{draw.word()}"), lab.get(f"{API}/orders")]
     buy(lab, card=DECLINED)
     lab.sleep(3)
+    _, customer = draw_customer(draw)
+    card = draw.id("tok_")
     for fault in ({"type": "http_abort", "httpStatus": 503}, {"type": "down"}):
         with lab.fault(**fault, to="payments"):
-            buy(lab)
+            buy(lab, customer, card=card)
             lab.sleep(3)
     lab.hint("Return `X-Request-ID` with every response: the caller's, or else a new one.")
     ids = [response.headers.get("x-request-id") for response in (placed, refused, *unnamed)]
-    assert ids[:2] == ["r-placed", "r-refused"] and all(ids) and len(set(ids)) == 4, (
-        f"four responses had the X-Request-IDs {ids}, expected r-placed, r-refused and two new ones"
+    assert ids[:2] == given and all(ids) and len(set(ids)) == 4, (
+        f"four responses had the X-Request-IDs {ids}, expected {given[0]}, {given[1]} and two new ones"
     )
     lab.hint(ENTRY)
     for response, request_id in zip((placed, refused, *unnamed), ids):
@@ -89,10 +97,10 @@ def test_logs(lab):
         expect_entry(lab, "api", response, request_id, fields)
     for service in order_takers(lab):
         lab.hint(PASS_ON)
-        expect_entry(lab, service, placed, "r-placed", {})
+        expect_entry(lab, service, placed, given[0], {})
     lab.hint(SECRET)
-    secrets = {CARD: "a card", DECLINED: "a card"}
-    secrets |= {headers["Authorization"].rpartition(".")[2]: "a token" for headers in (MIA, STAFF)}
+    secrets = dict.fromkeys((CARD, DECLINED, card), "a card")
+    secrets |= {headers["Authorization"].rpartition(".")[2]: "a token" for headers in (MIA, STAFF, customer)}
     for service in sum(own_services(lab), []):
         for line in lab.logs(service).splitlines():
             for secret, what in secrets.items():
@@ -100,28 +108,33 @@ def test_logs(lab):
 
 
 @pytest.mark.points(2)
-def test_metrics(lab):
+def test_metrics(lab, draw):
     """Requests are counted and timed by route, without IDs in the labels"""
-    add_concert(lab, "gig77", seats=4)
-    name = buy(lab, concert="gig77")
+    concert, unknown, made_up = (draw.id(draw.word()) for _ in range(3))
+    counts = {"201": draw.integer(2, 3), "409": draw.integer(1, 2), "401": draw.integer(1, 4)}
+    add_concert(lab, concert, seats=2 * counts["201"])
+    for _ in range(counts["201"] - 1):
+        name = buy(lab, concert=concert)
     with lab.fault("latency", latency=300, direction="downstream", from_="api", to=order_takers(lab)[0]):
-        slow = expect(order(lab, concert="gig77"), 201)
-    expect(order(lab, BEN, concert="gig77"), 409)
-    expect(order(lab, {}), 401)
-    for path in ("/concerts/gig77", f"/orders/{name}", "/concerts/gig88", "/gig99"):
+        slow = expect(order(lab, concert=concert), 201)
+    for status, headers in (("409", BEN), ("401", {})):
+        for _ in range(counts[status]):
+            expect(order(lab, headers, concert=concert), int(status))
+    for path in (f"/concerts/{concert}", f"/orders/{name}", f"/concerts/{unknown}", f"/{made_up}"):
         lab.get(API + path, MIA)
     lab.hint(MEASURE)
     found = samples(lab)
 
     def total(metric, **wanted):
-        return sum(value for one, labels, value in found if one == metric and wanted.items() <= labels.items())
+        return sum(value for sample, labels, value in found if sample == metric and wanted.items() <= labels.items())
 
     posts = {"method": "POST", "route": "/orders"}
-    for status, count in (("201", 2), ("409", 1), ("401", 1)):
+    for status, count in counts.items():
         counted = total(COUNTER, **posts, status=status)
         assert counted == count, f"POST /orders got {status} {count} times, and {COUNTER} said {counted:g}"
     timed = total(f"{HISTOGRAM}_bucket", **posts, le="+Inf")
-    assert timed == 4, f"there were 4 requests to POST /orders, and {HISTOGRAM} had {timed:g}, expected 4"
+    sent = sum(counts.values())
+    assert timed == sent, f"there were {sent} requests to POST /orders, and {HISTOGRAM} had {timed:g}, expected {sent}"
     seconds = total(f"{HISTOGRAM}_sum", **posts)
     assert 0.25 <= seconds <= 10, (
         f"one POST /orders took {slow.elapsed:.1f} s, and the sum of {HISTOGRAM} was {seconds:g}, expected about that"
@@ -129,24 +142,26 @@ def test_metrics(lab):
     lab.hint(ROUTE)
     for metric, labels, _ in found:
         parts = {part for label, value in labels.items() if label == "route" for part in value.split("/")}
-        assert name not in parts and "gig" not in str(labels), f"{metric} had the labels {labels}, expected no ID"
+        has_id = name in parts or any(word in str(labels) for word in (concert, unknown, made_up))
+        assert not has_id, f"{metric} had the labels {labels}, expected no ID"
     missing = total(COUNTER, method="GET", status="404")
     assert missing >= 2, f"an unknown concert and an unknown path got 404, and {COUNTER} had {missing:g}, expected 2"
 
 
 @pytest.mark.points(2)
-def test_one_trace(lab):
+def test_one_trace(lab, draw):
     """Each purchase is one trace, from the request to the email"""
     add_concert(lab)
     traces = {}
-    for trace in ("4bf92f3577b34da6a3ce929d0e0e4736", "0af7651916cd43dd8448eb211c80319c"):
-        traces[buy(lab, MIA | {"traceparent": f"00-{trace}-00f067aa0ba902b7-01"})] = trace
+    for _ in range(2):
+        trace = draw_hex(draw, 32)
+        traces[buy(lab, MIA | {"traceparent": f"00-{trace}-{draw_hex(draw, 16)}-01"})] = trace
     for name, trace in traces.items():
         expect_status(lab, name, "paid", "a customer ordered")
         expect_tickets(lab, name, "an order was paid", PROMPTLY)
 
         def call_to(partner):
-            return [one for one in lab.events("http.request", to=partner) if f'"{name}"' in one.body.text][0]
+            return [call for call in lab.events("http.request", to=partner) if f'"{name}"' in call.body.text][0]
 
         steps = [
             ("the call to the payment provider", call_to("payments"), f"Instrument your HTTP clients. {STORE}"),

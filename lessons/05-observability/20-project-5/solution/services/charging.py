@@ -34,7 +34,7 @@ async def settle(order: Order) -> None:
                 status = await charge(order)
             await asyncio.to_thread(ledger.update, order, status=status)
         except Exception as error:
-            log.warning("order %s has to wait: %r", order.id, error)
+            log.warning("charge for %s failed: %r", order.id, error)
             await asyncio.sleep(random.uniform(pause / 2, pause))
             pause = min(2 * pause, LONGEST_PAUSE)
     del tasks[order.id]

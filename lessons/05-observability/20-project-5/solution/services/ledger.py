@@ -3,11 +3,18 @@
 from uuid import uuid4
 
 from database import connect
-from fastapi import HTTPException
 from models import Sale
 from sqlalchemy.exc import IntegrityError
 from sqlmodel import Field, SQLModel, UniqueConstraint, func, select
 from telemetry import traceparent
+
+
+class SoldOutError(Exception):
+    """Too few seats are left for an order."""
+
+
+class KeyReusedError(Exception):
+    """The customer has used this key for a different order."""
 
 
 class Order(SQLModel, table=True):
@@ -35,7 +42,7 @@ def reserve(sale: Sale, customer: str) -> Order:
         [first] = search(Order.customer == customer, Order.key == sale.key)
     body = {"concert", "quantity", "card"}
     if first.model_dump(include=body) != sale.model_dump(include=body):
-        raise HTTPException(422, "this key belongs to another order")
+        raise KeyReusedError
     return first
 
 
@@ -57,7 +64,7 @@ def insert(sale: Sale, customer: str) -> Order:
         session.add(order)
         session.flush()
         if session.exec(taken).one() > sale.seats:
-            raise HTTPException(409, "too few seats are left")
+            raise SoldOutError
         session.commit()
     return order
 
@@ -74,8 +81,6 @@ def search(*conditions) -> list[Order]:
         return list(session.exec(select(Order).where(*conditions)))
 
 
-def find(order_id: str, customer: str) -> Order:
+def find(order_id: str, customer: str) -> Order | None:
     found = search(Order.id == order_id, Order.customer == customer)
-    if not found:
-        raise HTTPException(404, "there is no such order")
-    return found[0]
+    return found[0] if found else None

@@ -33,6 +33,8 @@ async def forward(method: str, path: str, token: dict, **more) -> Response:
         raise HTTPException(504, "orders took too long") from None
     except httpx2.HTTPError:
         raise HTTPException(503, "orders are unavailable") from None
+    if response.is_server_error:
+        raise HTTPException(502, "orders are unavailable")
     return Response(
         response.content,
         response.status_code,

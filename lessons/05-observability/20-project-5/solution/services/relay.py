@@ -27,7 +27,7 @@ async def run() -> None:
                     await announce(producer, order)
                 await asyncio.sleep(0.5)
         except Exception as error:
-            log.warning("the outbox has to wait: %r", error)
+            log.warning("publishing failed, will retry: %r", error)
         finally:
             await producer.stop()
         await asyncio.sleep(1)

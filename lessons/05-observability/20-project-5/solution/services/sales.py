@@ -9,7 +9,7 @@ import ledger
 import relay
 import telemetry
 from database import create_tables
-from fastapi import FastAPI
+from fastapi import FastAPI, HTTPException
 from ledger import Order
 from models import PublicOrder, Sale
 
@@ -33,7 +33,12 @@ app.middleware("http")(telemetry.observe)
 
 @app.post("/orders", status_code=201, response_model=PublicOrder)
 async def place(sale: Sale, customer: str) -> Order:
-    order = await asyncio.to_thread(ledger.reserve, sale, customer)
+    try:
+        order = await asyncio.to_thread(ledger.reserve, sale, customer)
+    except ledger.SoldOutError:
+        raise HTTPException(409, "too few seats are left") from None
+    except ledger.KeyReusedError:
+        raise HTTPException(422, "this key belongs to another order") from None
     charging.start(order)
     return order
 
@@ -45,4 +50,7 @@ def show_all(customer: str) -> dict:
 
 @app.get("/orders/{order_id}", response_model=PublicOrder)
 def show(order_id: str, customer: str) -> Order:
-    return ledger.find(order_id, customer)
+    order = ledger.find(order_id, customer)
+    if order is None:
+        raise HTTPException(404, "there is no such order")
+    return order

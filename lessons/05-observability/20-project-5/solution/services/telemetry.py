@@ -70,7 +70,7 @@ def span(name: str, parent: str):
 async def observe(request: Request, call_next) -> Response:
     """Give the request an ID, and log and measure how it ended."""
     request_id.set(request.headers.get("x-request-id") or uuid4().hex)
-    begun = time.monotonic()
+    started = time.monotonic()
     try:
         response = await call_next(request)
     except Exception:
@@ -79,7 +79,7 @@ async def observe(request: Request, call_next) -> Response:
     method, status = request.method, response.status_code
     route = getattr(request.scope.get("route"), "path", "unknown")
     REQUESTS.labels(method, route, status).inc()
-    DURATION.labels(method, route).observe(time.monotonic() - begun)
+    DURATION.labels(method, route).observe(time.monotonic() - started)
     fields = {"method": method, "path": request.url.path, "status": status}
     log.info("request", extra={"fields": fields})
     response.headers["X-Request-ID"] = request_id.get()

@@ -16,8 +16,8 @@ def buy(lab, card: str) -> dict:
     staff, mia = sign_in(sub="staff-1", role="staff"), sign_in(sub="mia")
     concert = {"name": "Jazz Night", "seats": 5, "price": 2500}
     lab.put(f"{API}/concerts/jazz", concert, headers=staff).raise_for_status()
-    wish = {"concert": "jazz", "quantity": 2, "card": card}
-    order = lab.post(f"{API}/orders", wish, headers=mia).json()
+    body = {"concert": "jazz", "quantity": 2, "card": card}
+    order = lab.post(f"{API}/orders", body, headers=mia).json()
     lab.sleep(15)
     return lab.get(f"{API}/orders/{order['id']}", headers=mia).json()
 
