@@ -1,7 +1,7 @@
 """The learner's system in a cluster. Only the Deployment `api` is known by name."""
 
 import pytest
-from audience import API, GIVEN, MIA, RECOVERY, add_concert, buy, expect, id_of, orders_of, wish
+from audience import API, GIVEN, MIA, RECOVERY, add_concert, buy, expect, id_of, new_order, orders_of
 from money import expect_charged_once, expect_status
 from tickets import CATCH_UP, PROMPTLY, expect_tickets, paid_order
 
@@ -27,8 +27,8 @@ def items(lab, kind):
 def api_pods(lab):
     """The latest event of each pod of api that still exists."""
     __tracebackhide__ = True
-    latest = {one.process: one for one in lab.events("cluster.pod") if one.workload == "api"}
-    pods = {name: one for name, one in latest.items() if one.status not in ("Deleted", "Terminating")}
+    latest = {pod.process: pod for pod in lab.events("cluster.pod") if pod.workload == "api"}
+    pods = {name: pod for name, pod in latest.items() if pod.status not in ("Deleted", "Terminating")}
     if len(pods) < 2:
         lab.hint(MOVE if not pods else "Set `replicas: 2` for api.")
     assert len(pods) >= 2, f"the Deployment api had {len(pods)} pods, expected at least 2"
@@ -46,11 +46,11 @@ def open_sales(lab, **details):
 def test_runs_in_the_cluster(lab):
     """All your services run in the cluster, and a purchase ends with an email"""
     lab.hint(MOVE)
-    pods = {one.process for one in lab.events("cluster.pod")}
-    outside = sorted({one.service for one in lab.events("process.start") if one.process not in pods} - GIVEN)
+    pods = {pod.process for pod in lab.events("cluster.pod")}
+    outside = sorted({start.service for start in lab.events("process.start") if start.process not in pods} - GIVEN)
     assert not outside, f"Compose still ran {', '.join(outside)}, expected only the partners and Kafka there"
     lab.hint("Leave the partners and Kafka to Compose: remove your own versions of them from k8s/.")
-    taken = sorted({one.workload for one in lab.events("cluster.pod")} & GIVEN)
+    taken = sorted({pod.workload for pod in lab.events("cluster.pod")} & GIVEN)
     assert not taken, f"the cluster ran {', '.join(taken)}, expected only your own services there"
     lab.hint("Compare each container's `env` with its `environment` in Compose, and read the pods' logs.")
     open_sales(lab)
@@ -65,7 +65,7 @@ def test_replicas_agree(lab):
     pods = api_pods(lab)
     lab.hint(SHARE)
     volumes = lab.kubectl("get deployment api -o json").json()["spec"]["template"]["spec"].get("volumes", [])
-    claims = [one["persistentVolumeClaim"]["claimName"] for one in volumes if "persistentVolumeClaim" in one]
+    claims = [item["persistentVolumeClaim"]["claimName"] for item in volumes if "persistentVolumeClaim" in item]
     assert not claims, f"api mounted the claim {', '.join(claims)}, expected it to be stateless"
     open_sales(lab)
     for response in lab.burst(f"{API}/concerts/jazz", times=16):
@@ -74,7 +74,7 @@ def test_replicas_agree(lab):
     for response in lab.burst(f"{API}/orders/{name}", times=16, headers=MIA):
         expect(response, 200, "a customer ordered")
     lab.hint("The Service api must select all pods of the Deployment api.")
-    served = {one.to for one in lab.events("http.request", from_="client")} & set(pods)
+    served = {call.to for call in lab.events("http.request", from_="client")} & set(pods)
     assert len(served) >= 2, f"{len(served)} of api's pods received the 32 requests, expected at least 2"
 
 
@@ -100,16 +100,18 @@ def test_releases_the_rest(lab):
     api_pods(lab)
     open_sales(lab, seats=10_000)
     accepted = [paid_order(lab)]
-    others = [one["metadata"]["name"] for one in items(lab, "deployments") if one["metadata"]["name"] != "api"]
+    others = [item["metadata"]["name"] for item in items(lab, "deployments") if item["metadata"]["name"] != "api"]
     lab.hint(KEEP)
     restarts = [f"rollout restart deployment/{name}" for name in others]
-    release = lab.deploy(restarts, load=f"{API}/orders", method="POST", json=wish(), headers=MIA, every=4, after=5)
+    release = lab.deploy(
+        restarts, load=f"{API}/orders", method="POST", json=new_order(), headers=MIA, every=4, after=5
+    )
     assert release.settled, f"the release had not ended after 120 s: {release.problem}"
-    accepted += [id_of(one) for one in release.responses if one.status == 201]
+    accepted += [id_of(response) for response in release.responses if response.status == 201]
     story = f"{', '.join(others)} had been released"
     lab.wait(lambda: lab.get(f"{API}/orders", MIA).ok and lab.get(f"{API}/concerts/jazz").ok, within=30, every=1)
     expect(lab.get(f"{API}/concerts/jazz"), 200, story)
-    lost = set(accepted) - {one.get("id") for one in orders_of(lab)}
+    lost = set(accepted) - {entry.get("id") for entry in orders_of(lab)}
     assert not lost, f"{story}; {len(lost)} of {len(accepted)} accepted orders were gone, expected none"
     lab.hint("Work that a pod leaves unfinished must be taken up by the next one, as after a crash.")
     for name in accepted:

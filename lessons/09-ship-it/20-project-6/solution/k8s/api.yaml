@@ -12,22 +12,23 @@ spec:
     metadata:
       labels: {app: api}
     spec:
+      securityContext: {runAsNonRoot: true}
       containers:
         - name: api
           image: services:v1
           command: [uvicorn, "api:app", --host, 0.0.0.0, --port, "8000"]
+          envFrom:
+            - configMapRef: {name: settings}
+            - secretRef: {name: tokens}
           env:
-            # For this project only. A real key belongs in a Secret.
-            - name: TOKEN_KEY
-              value: dev-key-5f3a9c1e7b2d4f6081a3c5e7f9b1d
-            - name: DATABASE_URL
-              value: postgresql+psycopg://postgres:dev@catalogue/postgres
-            - name: SALES_URL
-              value: http://sales:8001
             - name: OTEL_SERVICE_NAME
               value: api
-            - name: OTEL_EXPORTER_OTLP_ENDPOINT
-              value: http://tracing:9003
+            - name: DATABASE_URL
+              valueFrom:
+                secretKeyRef: {name: catalogue, key: url}
+          resources:
+            requests: {cpu: 100m, memory: 128Mi}
+            limits: {memory: 512Mi}
           startupProbe:
             httpGet: {path: /healthz, port: 8000}
             periodSeconds: 2

@@ -23,10 +23,14 @@ spec:
     spec:
       containers:
         - name: postgres
+          # It prepares its folder as root, and then runs as `postgres`.
           image: postgres:17
           env:
             - name: POSTGRES_PASSWORD
-              value: dev
+              valueFrom:
+                secretKeyRef: {name: catalogue, key: password}
+          resources:
+            requests: {cpu: 100m, memory: 256Mi}
           readinessProbe:
             tcpSocket: {port: 5432}
             periodSeconds: 2

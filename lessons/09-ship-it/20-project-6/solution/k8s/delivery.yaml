@@ -10,16 +10,16 @@ spec:
     metadata:
       labels: {app: delivery}
     spec:
+      securityContext: {runAsNonRoot: true}
       containers:
         - name: delivery
           image: services:v1
           command: [python, delivery.py]
+          envFrom:
+            - configMapRef: {name: settings}
           env:
-            - name: KAFKA
-              value: kafka:9092
-            - name: MAIL_URL
-              value: http://mail:9002
             - name: OTEL_SERVICE_NAME
               value: delivery
-            - name: OTEL_EXPORTER_OTLP_ENDPOINT
-              value: http://tracing:9003
+          resources:
+            requests: {cpu: 100m, memory: 128Mi}
+            limits: {memory: 512Mi}

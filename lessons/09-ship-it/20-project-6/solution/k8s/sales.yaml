@@ -20,22 +20,37 @@ spec:
     metadata:
       labels: {app: sales}
     spec:
+      # fsGroup lets the image's user write to the disk.
+      securityContext: {runAsNonRoot: true, fsGroup: 10001}
+      # Only this pod may open the file, so a Job cannot migrate it.
+      initContainers:
+        - name: migrate
+          image: services:v1
+          command: [alembic, --name, sales, upgrade, "0001"]
+          resources:
+            requests: {cpu: 100m, memory: 128Mi}
+            limits: {memory: 512Mi}
+          volumeMounts:
+            - name: data
+              mountPath: /data
       containers:
         - name: sales
           image: services:v1
           command: [uvicorn, "sales:app", --host, 0.0.0.0, --port, "8001"]
+          envFrom:
+            - configMapRef: {name: settings}
           env:
-            - name: PAYMENTS_URL
-              value: http://payments:9001
-            - name: KAFKA
-              value: kafka:9092
             - name: OTEL_SERVICE_NAME
               value: sales
-            - name: OTEL_EXPORTER_OTLP_ENDPOINT
-              value: http://tracing:9003
+          resources:
+            requests: {cpu: 100m, memory: 128Mi}
+            limits: {memory: 512Mi}
           readinessProbe:
             tcpSocket: {port: 8001}
             periodSeconds: 2
+          livenessProbe:
+            httpGet: {path: /healthz, port: 8001}
+            initialDelaySeconds: 30
           volumeMounts:
             - name: data
               mountPath: /data

@@ -4,8 +4,8 @@ import logging
 import os
 import time
 
-from sqlalchemy.exc import DBAPIError
-from sqlmodel import Session, SQLModel, create_engine
+from sqlalchemy.exc import OperationalError
+from sqlmodel import Session, SQLModel, create_engine, inspect
 
 URL = os.environ.get("DATABASE_URL", "sqlite:////data/data.db")
 
@@ -14,15 +14,17 @@ log = logging.getLogger(__name__)
 engine = create_engine(URL, hide_parameters=True, pool_pre_ping=True)
 
 
-def create_tables() -> None:
-    """Retry: the server may be starting, or another replica may be here."""
+def wait_for_tables() -> None:
+    """In a new cluster, the database and its migration start with us."""
     while True:
         try:
-            SQLModel.metadata.create_all(engine)
-            return
-        except DBAPIError as error:
-            log.warning("the tables have to wait: %r", error.orig)
-            time.sleep(1)
+            existing = inspect(engine).get_table_names()
+            if set(SQLModel.metadata.tables) <= set(existing):
+                return
+            log.info("waiting for the migration")
+        except OperationalError as error:
+            log.warning("waiting for the database: %r", error.orig)
+        time.sleep(1)
 
 
 def connect() -> Session:

@@ -50,7 +50,7 @@ async def deliver(mail: httpx2.AsyncClient, event: dict) -> None:
             response.raise_for_status()
             return
         except httpx2.HTTPError as error:
-            log.warning("order %s has to wait: %r", event["order"], error)
+            log.warning("email for %s failed: %r", event["order"], error)
             await asyncio.sleep(2)
 
 

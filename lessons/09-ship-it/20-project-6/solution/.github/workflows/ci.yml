@@ -6,6 +6,16 @@ permissions:
   contents: read
 
 jobs:
+  unit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.14"}
+      - run: pip install ./services pytest
+      - run: pytest services/tests
+
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 45
