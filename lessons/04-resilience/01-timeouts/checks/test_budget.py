@@ -67,7 +67,7 @@ def test_payments_drips(lab):
     "A service that is down causes no timeout: the connection is refused immediately, and HTTPX2 raises ConnectError. "
     "Catch its base class, `httpx2.HTTPError`."
 )
-def test_payments_is_gone(lab):
+def test_payments_is_gone(lab, draw):
     """When payments is down, orders returns a degraded response"""
     with lab.fault("down", to="payments"):
         expect_degraded(lab, "payments refused connections")
@@ -75,9 +75,10 @@ def test_payments_is_gone(lab):
     lab.get(ORDER)
     lab.crash("payments")
     expect_degraded(lab, "payments had crashed")
-    nothing = lab.get(f"{ORDERS}/o-9")
+    order = draw.id("o-")
+    nothing = lab.get(f"{ORDERS}/{order}")
     lab.hint(NOT_FOUND)
-    assert nothing.status == 404, f"payments had crashed, and GET /orders/o-9 got {nothing.summary}, expected 404"
+    assert nothing.status == 404, f"payments had crashed, and GET /orders/{order} got {nothing.summary}, expected 404"
 
 
 @pytest.mark.points(2)
@@ -94,14 +95,15 @@ def test_payments_is_unreachable(lab):
     "A 503 is a response, so HTTPX2 raises nothing by itself. `response.raise_for_status()` turns it into an "
     "HTTPStatusError, which is a kind of HTTPError."
 )
-def test_payments_answers_503(lab):
+def test_payments_answers_503(lab, draw):
     """When payments returns 503 or another error, orders returns a degraded response"""
     lab.get(ORDER)  # A solution that caches payments now has one to show.
     with lab.fault("http_abort", httpStatus=503, to="payments"):
         expect_degraded(lab, "payments had responded once, and then returned 503")
     expected = {**DEGRADED, "id": "o-2", "item": "cup"}
     detail = '{"detail": "The request failed"}'
-    for status, body in ((500, None), (502, None), (404, detail), (429, detail), (401, detail), (507, detail)):
+    other = draw.integer(505, 599)
+    for status, body in ((500, None), (502, None), (404, detail), (429, detail), (401, detail), (other, detail)):
         lab.sleep(5)
         lab.get(f"{ORDERS}/o-2")
         with lab.fault("http_abort", httpStatus=status, json=body, to="payments"):
