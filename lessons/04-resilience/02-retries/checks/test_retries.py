@@ -10,6 +10,8 @@ PAY = f"{ORDERS}/o-2/payment"
 PAYMENTS = "http://payments:8002"
 BUDGET = 2.0
 ATTEMPTS = 4
+# Other 4xx statuses than those that a check names. Some clients retry 421 and 425, so they are left out.
+PERMANENT = [403, 405, 406, *range(410, 421), *range(430, 500)]
 
 NO_KEY = "A POST that is sent twice is charged twice, unless payments can recognise it. Send an Idempotency-Key header."
 NEW_KEY = "Each attempt had its own key, so each was a separate charge. Create the key once, before the first attempt."
@@ -58,11 +60,11 @@ def test_asks_once(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Retry after any 5xx, after 408 and 429, and when there is no response within the timeout.")
-def test_gets_over_a_failure(lab):
+def test_gets_over_a_failure(lab, draw):
     """Callers do not notice a transient failure"""
     mood(lab, status=502, times=2)
     expect_paid(lab, 3, "payments returned 502 twice and then recovered")
-    for status in (500, 501, 504, 507, 408, 429):
+    for status in draw.shuffled([*draw.integers(500, 599), 408, 429]):
         mood(lab, status=status, times=1)
         expect_paid(lab, 2, f"payments returned {status} once and then recovered")
     mood(lab, pause=0.6, times=1)
@@ -73,7 +75,7 @@ def test_gets_over_a_failure(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(NO_KEY)
-def test_charges_once(lab):
+def test_charges_once(lab, draw):
     """When the response to a payment is lost, the payment succeeds and is charged once"""
     for order_id, times in (("o-1", 1), ("o-2", 1), ("o-2", 2)):
         mood(lab, pause=1.0, times=1)
@@ -84,7 +86,7 @@ def test_charges_once(lab):
             lab.hint(NO_KEY)
         elif len(set(keys)) > 1:
             lab.hint(NEW_KEY)
-        elif len(keys) == 1 and response.status != 422:
+        elif len(keys) == 1 and response.status not in (422, 502):
             lab.hint("There was only one attempt. With an idempotency key, you can retry a POST like a GET.")
         else:
             lab.hint(SAME_KEY)
@@ -96,13 +98,14 @@ def test_charges_once(lab):
         )
         made = len(charges(lab, order_id))
         assert made == times, f"{when}. The number of charges for {order_id} was then {made}, expected {times}"
-    mood(lab, pause=1.0, times=3)
-    told = {response.json()["charge"] for response in lab.burst(PAY, times=3, method="POST") if response.ok}
+    callers = draw.integer(3, 5)
+    mood(lab, pause=1.0, times=callers)
+    told = {response.json()["charge"] for response in lab.burst(PAY, times=callers, method="POST") if response.ok}
     made = charges(lab, "o-2")[2:]
     lab.hint(SAME_KEY)
-    assert len(made) == 3 and told == set(made), (
-        f"three payments were made at once, and each first response was late. Payments made the charges {made}, and "
-        f"the callers were told {sorted(told)}, expected one charge for each caller"
+    assert len(made) == callers and told == set(made), (
+        f"{callers} payments were made at once, and each first response was late. Payments made the charges {made}, "
+        f"and the callers were told {sorted(told)}, expected one charge for each caller"
     )
     mood(lab, status=500, times=1)
     since = lab.now
@@ -137,7 +140,7 @@ def test_still_in_progress(lab):
 @pytest.mark.hint(
     "Apart from 408, 409 and 429, a 4xx means that the same request will get the same response. Return it."
 )
-def test_a_no_is_a_no(lab):
+def test_a_no_is_a_no(lab, draw):
     """A declined card and other permanent errors are not retried"""
     for expected, when in ((1, "payments declined the card"), (2, "payments returned 503, then declined the card")):
         mood(lab, status=503 if expected == 2 else 200, times=1)
@@ -145,7 +148,8 @@ def test_a_no_is_a_no(lab):
         declined = lab.post(f"{ORDERS}/o-3/payment")
         expect_attempts(lab, since, expected, f"{when} with a 402")
         assert declined.status == 402, f"{when}, and POST /orders/o-3/payment got {declined.summary}, expected 402"
-    for status in (400, 401, 403, 404, 410, 422):
+    refusals = []
+    for status in (400, 401, 404, 422, *draw.sample(PERMANENT, 2)):
         mood(lab, status=status)
         since = lab.now
         shown = lab.get(ORDER)
@@ -154,7 +158,12 @@ def test_a_no_is_a_no(lab):
         since = lab.now
         refused = lab.post(PAY)
         expect_attempts(lab, since, 1, f"payments returned {status} to a POST")
-        expect_status(refused, status, f"payments returned {status}")
+        refusals.append((status, refused))
+    lab.hint("Only a declined card is the caller's business. Any other 4xx is not the caller's fault: return a 502.")
+    for status, refused in refusals:
+        assert refused.status in (502, 503), (
+            f"payments returned {status}, and POST /orders/o-2/payment got {refused.summary}, expected 502"
+        )
 
 
 @pytest.mark.points(1)
@@ -322,7 +331,7 @@ def test_not_in_step(lab):
 
 
 @pytest.mark.points(2)
-def test_waits_as_told(lab):
+def test_waits_as_told(lab, draw):
     """Orders honours Retry-After, and fails fast if that would be too late"""
     for status in (503, 429):
         when = f"payments returned {status} with Retry-After"
@@ -330,7 +339,7 @@ def test_waits_as_told(lab):
         mood(lab, status=status, retry_after=1, times=1)
         took = expect_paid(lab, 2, f"{when}: 1").elapsed
         assert took >= 1, f"{when}: 1, and orders retried within {took:.2f} s, expected a wait of at least 1 s"
-    for seconds in (30, 2):
+    for seconds in (draw.integer(3, 120), 2):
         when = f"payments returned 503 with Retry-After: {seconds}"
         mood(lab, status=503, retry_after=seconds)
         since = lab.now
@@ -339,9 +348,10 @@ def test_waits_as_told(lab):
         assert response.elapsed <= 0.1, f"{when}, and orders took {response.elapsed:.2f} s, expected at most 0.1 s"
         expect_attempts(lab, since, 1, when)
         expect_degraded(response, when)
-    mood(lab, status=429, retry_after=30)
+    seconds = draw.integer(3, 120)
+    mood(lab, status=429, retry_after=seconds)
     lab.hint(GIVE_UP)
-    expect_status(lab.post(PAY), 503, "payments returned 429 with Retry-After: 30")
+    expect_status(lab.post(PAY), 503, f"payments returned 429 with Retry-After: {seconds}")
     mood(lab, status=503, retry_after=1)
     since = lab.now
     lab.burst(ORDER, times=8)
@@ -356,11 +366,11 @@ def test_waits_as_told(lab):
 
 @pytest.mark.points(1)
 @pytest.mark.hint(SHARED)
-def test_a_crowd_shares_the_budget(lab):
+def test_a_crowd_shares_the_budget(lab, draw):
     """Twenty callers that fail together share ten retries"""
     # These calls cannot retry in time, so they must leave the bucket full.
     mood(lab, status=503, retry_after=2)
-    lab.burst(ORDER, times=5)
+    lab.burst(ORDER, times=draw.integer(5, 9))
     mood(lab, status=503)
     since = lab.now
     lab.burst(ORDER, times=20)
@@ -377,15 +387,17 @@ def test_a_crowd_shares_the_budget(lab):
     for settings, what in (({"pause": 1.0}, "timed out"), ({"status": 429}, "got a 429")):
         mood(lab, **settings)
         since = lab.now
-        responses = lab.burst(ORDER, times=5)
+        calls = draw.integer(3, 5)
+        responses = lab.burst(ORDER, times=calls)
         sent = len(requests(lab, since))
         lab.hint("Every retry comes out of the same bucket, whatever the failure was.")
-        assert 5 <= sent <= 8, (
-            f"the budget was spent, five calls {what}, and payments got {sent} requests, expected 5 to 8"
+        assert calls <= sent <= calls + 3, (
+            f"the budget was spent, {calls} calls {what}, and payments got {sent} requests, "
+            f"expected {calls} to {calls + 3}"
         )
         lab.hint(GIVE_UP)
         for response in responses:
-            expect_degraded(response, f"the budget was spent, five calls {what}")
+            expect_degraded(response, f"the budget was spent, {calls} calls {what}")
 
 
 @pytest.mark.points(2)
