@@ -131,7 +131,7 @@ def test_stops_calling(lab):
     "A call has failed if it got a 5xx or no response at all. In `ask`, the response is None after a timeout or "
     "a refused connection."
 )
-def test_every_kind_of_failure(lab):
+def test_every_kind_of_failure(lab, draw):
     """Timeouts, refused connections and any 5xx open the breaker"""
     for fault, when in (({"type": "latency", "latency": 3000}, "timed out"), ({"type": "down"}, "been refused")):
         with lab.fault(**fault, to="payments"):
@@ -145,7 +145,8 @@ def test_every_kind_of_failure(lab):
         )
         start_afresh(lab)
     lab.burst(ORDER, times=5)
-    for status, method, url in ((500, "GET", ORDER), (502, "POST", PAY), (504, "GET", ORDER), (500, "POST", PAY)):
+    statuses = draw.shuffled([500, 502, 504, draw.integer(505, 599)])
+    for status, (method, url) in zip(statuses, [("GET", ORDER), ("POST", PAY)] * 2):
         mood(lab, status=status, retry_after=2)
         lab.request(method, url)
     fail_calls(lab, 1)
@@ -153,7 +154,7 @@ def test_every_kind_of_failure(lab):
         "Every 5xx is a failure, for a POST as much as for a GET: see `response.is_server_error`. Five in ten "
         "open the breaker."
     )
-    expect_rejected(lab, "payments had returned 500, 502, 504, 500 and 503 to five of the last ten calls")
+    expect_rejected(lab, f"payments had returned {', '.join(map(str, statuses))} and 503 to five of the last ten calls")
 
 
 @pytest.mark.points(2)
@@ -161,11 +162,12 @@ def test_every_kind_of_failure(lab):
     "A 4xx rejects one request, and shows that payments is working. Count only a 5xx or a missing response as a "
     "failure."
 )
-def test_a_refusal_is_no_failure(lab):
+def test_a_refusal_is_no_failure(lab, draw):
     """Declined cards and other 4xx responses do not open the breaker"""
-    lab.burst(f"{ORDERS}/o-3/payment", times=12, method="POST")
-    expect_paid(lab, "payments had declined twelve cards with a 402")
-    for status in (400, 404, 422, 429):
+    cards = draw.integer(10, 14)
+    lab.burst(f"{ORDERS}/o-3/payment", times=cards, method="POST")
+    expect_paid(lab, f"payments had declined {cards} cards with a 402")
+    for status in (400, 404, 429, draw.integer(410, 499)):
         mood(lab, status=status)
         lab.burst(ORDER, times=10)
         mood(lab)
@@ -181,7 +183,7 @@ def test_a_refusal_is_no_failure(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("A success must not reset the count, or an intermittent failure never opens the breaker. " + COUNT)
-def test_one_success_is_not_enough(lab):
+def test_one_success_is_not_enough(lab, draw):
     """The breaker also opens when the failures are not consecutive"""
     lab.burst(ORDER, times=3)
     lab.sleep(11)  # A time-based window forgets these three. A window that starts again every ten calls does not.
@@ -191,16 +193,19 @@ def test_one_success_is_not_enough(lab):
     fail_calls(lab, 4)
     expect_rejected(lab, "payments had failed one call, served five and failed four")
     start_afresh(lab)
-    for _ in range(5):
-        mood(lab)
-        lab.get(ORDER)
-        fail_calls(lab, 1)
-    expect_rejected(lab, "payments had failed every other call, five of ten")
+    failing = [*sorted(draw.sample(range(1, 10), 4)), 10]
+    for call in range(1, 11):
+        if call in failing:
+            fail_calls(lab, 1)
+        else:
+            mood(lab)
+            lab.get(ORDER)
+    expect_rejected(lab, f"of ten calls, payments had failed numbers {', '.join(map(str, failing))}")
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint(OLD)
-def test_single_failures(lab):
+def test_single_failures(lab, draw):
     """Fewer than five failures in ten calls do not open the breaker"""
     for number in range(1, 4):
         mood(lab, **({"pause": 3} if number == 2 else {"status": 503}))
@@ -219,11 +224,14 @@ def test_single_failures(lab):
         lab.hint(OLD)
         lab.sleep(11)
         lab.burst(ORDER, times=10)
-    for _ in range(3):
-        fail_calls(lab, 4)
-        mood(lab)
-        for _ in range(6):
-            expect_paid(lab, "payments had never failed more than four of ten calls")
+    # The pattern repeats, so any ten calls in a row include exactly four failures.
+    failing = sorted(draw.sample(range(1, 10), 4))
+    for call in list(range(1, 11)) * 3:
+        if call in failing:
+            fail_calls(lab, 1)
+            mood(lab)
+        else:
+            expect_paid(lab, f"of every ten calls, payments had failed only numbers {', '.join(map(str, failing))}")
 
 
 @pytest.mark.points(3)
@@ -231,7 +239,7 @@ def test_single_failures(lab):
     "While the breaker is open, the next attempt will be rejected too, so do not wait for it. Leave the loop in "
     "`ask` as soon as the breaker rejects a call."
 )
-def test_refuses_at_once(lab):
+def test_refuses_at_once(lab, draw):
     """While the breaker is open, orders fails fast and says when to come back"""
     mood(lab, status=503)
     while_closed = lab.post(PAY)
@@ -299,12 +307,14 @@ def test_refuses_at_once(lab):
     )
     # With exactly 5 s left, `int(left) + 1` makes 6.
     assert wait in ("5", "6"), f"a payment failed as the trial, and its response had Retry-After: {wait}, expected 5"
-    lab.sleep(2.5)
+    left = draw.integer(2, 4)
+    ago = OPEN_FOR - left + 0.5
+    lab.sleep(ago)
     with lab.fault("clock_jump", offset=60_000, to="orders"):
         wait = lab.post(PAY).headers.get("retry-after")
-    assert wait == "3", (
-        f"the trial had failed 2.5 s ago and the clock had been set forward, and a payment got Retry-After: {wait}, "
-        "expected 3"
+    assert wait == str(left), (
+        f"the trial had failed {ago} s ago and the clock had been set forward, and a payment got Retry-After: {wait}, "
+        f"expected {left}"
     )
 
 

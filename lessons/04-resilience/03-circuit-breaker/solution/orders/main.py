@@ -66,8 +66,11 @@ async def pay(order_id: str) -> dict:
             "payments is not responding, try again later",
             headers={"Retry-After": str(wait)},
         )
+    if response.status_code == 402:
+        raise HTTPException(402, "the card was declined")
     if not response.is_success:
-        raise HTTPException(response.status_code, response.json()["detail"])
+        # Any other 4xx is about our request to payments, not the caller's.
+        raise HTTPException(502, "the payment could not be made")
     return {"id": order_id, "charge": response.json()["id"]}
 
 
