@@ -9,6 +9,7 @@ DELIVERY = f"{ORDER}/delivery"
 NEEDS = {"carrier": DELIVERY, "payments": ORDER}
 SLOTS = 10
 REJECTED_WITHIN = 0.36
+PARCELS = {"o-2": "delivered", "o-3": "in the depot"}
 
 BIGGER = (
     "A bigger pool only moves the limit, and sends a slow service even more calls at once. Give each service "
@@ -23,7 +24,7 @@ LEAK = "A failed call kept its slot. Release it in a `finally` block, which runs
 
 @pytest.mark.points(1)
 @pytest.mark.hint("While all services are healthy, nothing changes for a single caller: return what they say.")
-def test_healthy(lab):
+def test_healthy(lab, draw):
     """When all services are healthy, orders passes on what they say"""
     shown = lab.get(ORDER)
     assert is_complete(shown), f"payments was healthy, and GET /orders/o-1 got {shown.summary}, expected the payment"
@@ -31,6 +32,12 @@ def test_healthy(lab):
     assert is_complete(delivery), (
         f"the carrier was healthy, and GET /orders/o-1/delivery got {delivery.summary}, expected the parcel"
     )
+    order = draw.choice(PARCELS)
+    for url, field, status in ((order, "payment", "open"), (f"{order}/delivery", "parcel", PARCELS[order])):
+        response = lab.get(f"{ORDERS}/{url}")
+        assert response.ok and response.json().get(field) == status, (
+            f'all services were healthy, and GET /orders/{url} got {response.summary}, expected "{field}": "{status}"'
+        )
 
 
 @pytest.mark.points(3)
@@ -38,27 +45,29 @@ def test_healthy(lab):
     "Calls to the carrier took all the connections or all the slots, so calls to payments had to wait. Give each "
     "service its own slots, and a pool with room for all of them."
 )
-def test_orders_stay_up(lab):
+def test_orders_stay_up(lab, draw):
     """While the carrier is slow, orders arrive as fast as ever"""
+    callers = draw.integer(50, 70)
     with slow(lab, "carrier"):
-        lab.burst(DELIVERY, times=60, timeout=0.05)
+        lab.burst(DELIVERY, times=callers, timeout=0.05)
         shown = lab.load(ORDER, every=0.1, for_=1)
         with slow(lab, "payments", 180):
             crowd = lab.burst(ORDER, times=SLOTS)
-    expect_prompt(shown, "the carrier took 1.6 s, and sixty callers had requested a delivery", "orders")
+    expect_prompt(shown, f"the carrier took 1.6 s, and {callers} callers had requested a delivery", "orders")
     expect_prompt(crowd, "the carrier's slots were taken, and payments took 0.2 s", "ten simultaneous orders")
 
 
 @pytest.mark.points(2)
 @pytest.mark.hint("The next slowdown may hit another service. Payments needs its own limit just as the carrier does.")
-def test_deliveries_stay_up(lab):
+def test_deliveries_stay_up(lab, draw):
     """While payments is slow, deliveries arrive as fast as ever"""
+    callers = draw.integer(50, 70)
     with slow(lab, "payments"):
-        lab.burst(ORDER, times=60, timeout=0.05)
+        lab.burst(ORDER, times=callers, timeout=0.05)
         shown = lab.load(DELIVERY, every=0.1, for_=1)
         with slow(lab, "carrier", 100):
             crowd = lab.burst(DELIVERY, times=SLOTS)
-    expect_prompt(shown, "payments took 1.5 s, and sixty callers had requested an order", "deliveries")
+    expect_prompt(shown, f"payments took 1.5 s, and {callers} callers had requested an order", "deliveries")
     lab.hint("The pool needs room for the slots of both services. Set `max_connections` to 20.")
     expect_prompt(crowd, "the slots for payments were taken, and the carrier took 0.2 s", "ten simultaneous deliveries")
 
@@ -81,23 +90,24 @@ def test_ten_at_once(lab):
 
 
 @pytest.mark.points(3)
-def test_refuses_when_full(lab):
+def test_refuses_when_full(lab, draw):
     """When all slots are taken, further callers are rejected after 0.3 s"""
     for service, url in NEEDS.items():
         lab.get(url)  # A solution that caches responses now has one to show.
-        with slow(lab, service):
-            responses = sorted(lab.burst(url, times=40), key=lambda response: response.elapsed)
+        callers, delay = draw.integer(31, 45), 100 * draw.integer(10, 15)
+        with slow(lab, service, delay):
+            responses = sorted(lab.burst(url, times=callers), key=lambda response: response.elapsed)
         rejected, served = responses[:-SLOTS], responses[-SLOTS:]
-        when = f"{named(service)} was 1.5 s slower than usual, and forty callers came at once"
+        when = f"{named(service)} was {delay / 1000:g} s slower than usual, and {callers} callers came at once"
         slowest = rejected[-1]
         lab.hint(FULL)
         assert slowest.elapsed <= REJECTED_WITHIN, (
-            f"{when}. The last of the thirty without a slot waited {slowest.elapsed:.2f} s, expected 0.3 s"
+            f"{when}. The last of the {len(rejected)} without a slot waited {slowest.elapsed:.2f} s, expected 0.3 s"
         )
         lab.hint("Without a slot, `ask` must return None, as after any other failed call. The endpoint does the rest.")
         for response in rejected:
             assert is_failure(response, url), (
-                f"{when}. One of the thirty without a slot got {response.summary}, expected {failure_of(url)}"
+                f"{when}. One of the {len(rejected)} without a slot got {response.summary}, expected {failure_of(url)}"
             )
         complete = sum(map(is_complete, served))
         lab.hint(
