@@ -9,6 +9,7 @@ HEALTH = f"{ORDERS}/health"
 PATIENCE = 0.5
 # Queries per second.
 CAPACITY = 50
+ITEMS = {"o-1": "teapot", "o-2": "cup", "o-3": "kettle"}
 
 LATE = (
     "The service accepted more requests than the database can finish in time. Reject a request as soon as twenty "
@@ -35,20 +36,22 @@ LEFT = (
 
 @pytest.mark.points(1)
 @pytest.mark.hint("While the shop is quiet, nothing changes for its customers.")
-def test_quiet(lab):
+def test_quiet(lab, draw):
     """In a quiet shop, everybody is served"""
-    paid = lab.post(PAYMENT)
+    order, missing, item = draw.choice(ITEMS), draw.id("o-"), draw.choice(ITEMS.values())
+    paid = lab.post(f"{ORDERS}/orders/{order}/payment")
     assert paid.status == 201 and paid.json()["payment"] == "paid", (
-        f"the shop was quiet, and POST /orders/o-1/payment got {paid.summary}, expected 201"
+        f"the shop was quiet, and POST /orders/{order}/payment got {paid.summary}, expected 201"
     )
-    unknown = lab.post(f"{ORDERS}/orders/o-99/payment")
+    unknown = lab.post(f"{ORDERS}/orders/{missing}/payment")
     assert unknown.status == 404, (
-        f"the shop was quiet, and POST /orders/o-99/payment got {unknown.summary}, expected 404"
+        f"the shop was quiet, and POST /orders/{missing}/payment got {unknown.summary}, expected 404"
     )
-    similar = lab.get(SIMILAR)
-    assert similar.status == 200 and similar.json()["similar"] == ["teapot", "kettle"], (
-        f"the shop was quiet, and GET /products/cup/similar got {similar.summary}, expected the teapot and the "
-        "kettle"
+    similar = lab.get(f"{ORDERS}/products/{item}/similar")
+    others = [other for other in ITEMS.values() if other != item]
+    assert similar.status == 200 and similar.json()["similar"] == others, (
+        f"the shop was quiet, and GET /products/{item}/similar got {similar.summary}, expected the {others[0]} and "
+        f"the {others[1]}"
     )
 
 
@@ -101,7 +104,7 @@ def test_a_short_burst(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(CROWDED)
-def test_payments_first(lab):
+def test_payments_first(lab, draw):
     """Recommendations are shed before any payment is"""
     response = lab.post("http://customers:8002/rush", json={"payments": 40, "recommendations": 60, "seconds": 3})
     assert response.status == 200, f"POST /rush got {response.summary}: leave customers/main.py unchanged"
@@ -112,16 +115,17 @@ def test_payments_first(lab):
         "served in time, expected at least 95%"
     )
     lab.sleep(1)
-    lab.burst(SIMILAR, times=25, timeout=0.02)
+    browsing = draw.integer(21, 30)
+    lab.burst(SIMILAR, times=browsing, timeout=0.02)
     served = sum(map(in_time, lab.burst(PAYMENT, times=10, method="POST")))
     assert served == 10, (
-        f"ten payments came just after 25 requests for recommendations, and {served} of them were served in time, "
-        "expected all"
+        f"ten payments came just after {browsing} requests for recommendations, and {served} of them were served in "
+        "time, expected all"
     )
     lab.hint(
         "Payments count towards the limit for recommendations too. Keep one count for both, and compare with `>=`."
     )
-    for paying in (10, 6, 15):
+    for paying in (10, draw.integer(5, 9), draw.integer(11, 15)):
         lab.sleep(1)
         before = queries(lab)
         lab.burst(PAYMENT, times=paying, method="POST", timeout=0.02)
@@ -152,12 +156,13 @@ def test_recommendations(lab):
 @pytest.mark.hint(
     "The service was busy but healthy, and the platform needs to know that. Never count or shed a health check."
 )
-def test_health(lab):
+def test_health(lab, draw):
     """However busy the shop is, orders reports that it is healthy"""
-    lab.burst(PAYMENT, times=100, method="POST", timeout=0.01)
+    customers = draw.integer(60, 120)
+    lab.burst(PAYMENT, times=customers, method="POST", timeout=0.01)
     health = lab.get(HEALTH)
     assert health.status == 200 and health.elapsed <= 0.05, (
-        f"a hundred customers had just paid at once, and GET /health got {health.summary} after "
+        f"{customers} customers had just paid at once, and GET /health got {health.summary} after "
         f"{health.elapsed:.2f} s, expected an immediate 200"
     )
 
@@ -180,9 +185,9 @@ def test_after_the_rush(lab):
 
 @pytest.mark.points(1)
 @pytest.mark.hint(LEFT)
-def test_counts_down(lab):
+def test_counts_down(lab, draw):
     """Requests that end in an error stop counting"""
-    send_failing_requests(lab, times=10)
+    send_failing_requests(lab, times=draw.integer(9, 12), unknown=draw.id("o-"))
     for _ in range(10):
         lab.get(HEALTH)
     when = "some requests had ended in a 404 or a database error"
@@ -199,10 +204,10 @@ def test_counts_down(lab):
     )
 
 
-def send_failing_requests(lab, times):
+def send_failing_requests(lab, times, unknown="o-99"):
     """Sends requests for an unknown order, a damaged order and a damaged product, one after another."""
     for _ in range(times):
-        lab.post(f"{ORDERS}/orders/o-99/payment")
+        lab.post(f"{ORDERS}/orders/{unknown}/payment")
         lab.post(f"{ORDERS}/orders/o-13/payment")
         lab.get(f"{ORDERS}/products/samovar/similar")
 
