@@ -91,7 +91,7 @@ def test_cleans_up(lab):
 
 @pytest.mark.points(1)
 @pytest.mark.hint("Put a deadline on the whole call to payments, as in the lesson on timeouts.")
-def test_orders_is_fixed(lab):
+def test_orders_is_fixed(lab, draw):
     """Your own orders service responds in time when payments is slow or failing"""
     with lab.fault("latency", latency=3000, from_="orders", to="payments"):
         response = lab.get(ORDER)
@@ -118,18 +118,21 @@ def test_orders_is_fixed(lab):
     )
     lab.hint("When payments responds in time, orders must show that order's payment, as it did before.")
     expect_order(lab.get(ORDER), FULL, "payments was healthy again")
-    cup, unknown = lab.get(f"{ORDERS}/o-2"), lab.get(f"{ORDERS}/o-9")
+    missing = draw.id("o-")
+    cup, unknown = lab.get(f"{ORDERS}/o-2"), lab.get(f"{ORDERS}/{missing}")
     assert cup.ok and cup.json()["payment"] == "open", (
         f"o-2 is still open, and GET /orders/o-2 got {cup.summary}, expected that status"
     )
-    assert unknown.status == 404, f"there is no order o-9, and GET /orders/o-9 got {unknown.summary}, expected 404"
+    assert unknown.status == 404, (
+        f"there is no order {missing}, and GET /orders/{missing} got {unknown.summary}, expected 404"
+    )
     with lab.fault("http_delay", fixedDelay=650, to="payments"):
         response = lab.get(ORDER)
     lab.hint(
         "The service gives up too early, so customers miss a payment that would have arrived in time. Allow 0.8 s."
     )
     expect_order(response, FULL, "payments took 0.67 s")
-    ways = ["refused", "reset", "lost-response", 404, 429, 500, 503]
+    ways = ["refused", "reset", "lost-response", 404, 429, 500, 503, draw.integer(400, 428), draw.integer(504, 599)]
     for failure in lab.every_failure("orders", to="payments", ways=ways):
         lab.hint(
             "Payments can fail in other ways too. Keep `raise_for_status`, and return None after `except "
