@@ -45,23 +45,27 @@ DAYS = (
 
 @pytest.mark.points(1)
 @pytest.mark.hint("While payments is healthy, nothing changes for the customers.")
-def test_quiet(lab):
+def test_quiet(lab, draw):
     """Customers see the payment status that payments reports, and no other"""
     response = lab.get(ORDER)
     assert served(response), (
         f"payments was healthy, and GET /orders/o-1 got {response.summary}, expected the order with its payment"
     )
-    cup, unknown = lab.get(f"{ORDERS}/o-2"), lab.get(f"{ORDERS}/o-9")
+    missing = draw.id("o-")
+    cup, unknown = lab.get(f"{ORDERS}/o-2"), lab.get(f"{ORDERS}/{missing}")
     assert cup.ok and cup.json()["payment"] == "open", (
         f"o-2 is still open, and GET /orders/o-2 got {cup.summary}, expected that status"
     )
-    assert unknown.status == 404, f"there is no order o-9, and GET /orders/o-9 got {unknown.summary}, expected 404"
+    assert unknown.status == 404, (
+        f"there is no order {missing}, and GET /orders/{missing} got {unknown.summary}, expected 404"
+    )
     lab.hint(
         "When payments does not supply a status, return None from `ask`, so that the caller gets a 503. Do not "
         "cache or guess the status, and keep catching `httpx2.HTTPError`."
     )
     # Enough failures to spend a budget or open a breaker.
-    for failure in lab.every_failure("orders", to="payments", ways=[404, "refused", "reset", 500, 503, "silent"]):
+    ways = [404, "refused", "reset", 500, draw.integer(501, 599), "silent"]
+    for failure in lab.every_failure("orders", to="payments", ways=ways):
         with failure:
             responses = [lab.get(ORDER) for _ in range(2)]
         for response in responses if failure.way else []:
@@ -115,9 +119,9 @@ def test_another_trigger(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(RETRY)
-def test_single_failures(lab):
+def test_single_failures(lab, draw):
     """When payments fails occasionally, customers do not notice"""
-    for number, status in enumerate((503, 500, 502, 503, 504, 507, 500, 503), 1):
+    for number, status in enumerate(draw.shuffled([500, 502, 503, 504, *draw.integers(505, 599)]), 1):
         lab.load(ORDER, every=EVERY, for_=2.5)
         response, single = fail_once(lab, status)
         assert served(response) or not single, (
