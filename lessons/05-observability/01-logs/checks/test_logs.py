@@ -13,33 +13,16 @@ PAYMENTS = "http://payments:8002"
 GOOD_CARD = "5555 5555 5555 4444"
 STOLEN_CARD = "4000 0000 0000 0002"
 # No group of its digits is likely to turn up in a log by chance.
-OTHER_CARD = "5716 9385 2740 6193"
 SHORT_CARD = "3759 816427 39586"
 CUP = {"item": "cup", "card": GOOD_CARD}
 FIELDS = ("time", "level", "message", "request_id")
 LEVELS = ("DEBUG", "INFO", "WARNING", "ERROR", "CRITICAL")
 TOLERANCE = 20  # ms
-TOKENS = {"Authorization": "Bearer s3cret-header", "Cookie": "session=s3cret-cookie", "X-Shop-Key": "s3cret-key"}
 LONG_ID = "App/2.1 (Phone; en-GB) user=17, try:" + "-Ab.9_z" * 40
 # Parts of exceptions' messages that `assert_no_leak` does not recognise by itself.
 DETAILS = ("Expecting value", "JSONDecodeError", "KeyError", "connection attempts failed", "Server disconnected")
 # The last line of a traceback, in JSON.
 RAISED = r'\\n[A-Za-z_][\w.]*(: |")'
-
-# One request for each way in which a healthy service can respond: story, method, path, body and status.
-REQUESTS = (
-    ("a customer ordered a cup", "POST", "/orders", CUP, 201),
-    ("a customer looked at an order", "GET", "/orders/o-1?view=full", None, 200),
-    ("a health check arrived", "GET", "/health", None, 200),
-    ("a card was declined", "POST", "/orders", CUP | {"card": STOLEN_CARD}, 402),
-    ("a caller asked for an order that does not exist", "GET", "/orders/o-404", None, 404),
-    ("a caller ordered an item that does not exist", "POST", "/orders", CUP | {"item": "spoon"}, 404),
-    ("a caller sent an order without an item", "POST", "/orders", {"card": GOOD_CARD}, 422),
-    ("a caller sent an order that is not JSON", "POST", "/orders", '{"item": ', 422),
-    ("a caller asked for a path that does not exist", "GET", "/nowhere", None, 404),
-    ("a browser asked for an icon", "GET", "/favicon.ico", None, 404),
-    ("a caller used the wrong method", "DELETE", "/orders", None, 405),
-)
 
 ONE_LINE = (
     "Keep the traceback inside the entry: add `self.formatException(record.exc_info)` as a field. Catch every "
@@ -101,16 +84,16 @@ def test_no_forged_lines(lab):
     forged = [entry for entry in written() if entry.get("level") == "CRITICAL"]
     assert not forged, f"a caller sent quotes and line breaks, and the log has a forged entry: {json.dumps(forged[0])}"
     lab.hint("Logging must cope with any text. Pass what the caller sent as an argument or a field, not as a format.")
-    for response, status in zip(responses, (404, 404, 404, 404, 404, 422, 201)):
+    for response, status in zip(responses, (404, 404, 422, 422, 422, 422, 201)):
         assert response.status == status, (
             f"a caller sent special characters, and got {response.status or response.error}, expected {status}"
         )
 
 
 @pytest.mark.points(3)
-def test_one_entry_for_each_request(lab):
+def test_one_entry_for_each_request(lab, draw):
     """Each request has one summary entry with its method, path, status and duration"""
-    for story, method, path, body, status in REQUESTS:
+    for story, method, path, body, status in requests(draw):
         written = reader(lab, "orders")
         response = send(lab, method, path, body)
         lab.hint("Return the response that `call_next` gave you, and leave the endpoints' behaviour as it was.")
@@ -118,16 +101,17 @@ def test_one_entry_for_each_request(lab):
         assert isinstance(response.json(), dict), f"{story}, and the body was {response.text}, expected an object"
         expect_summary(lab, story, response, written())
     written = reader(lab, "orders")
-    with lab.fault("http_delay", fixedDelay=1200, from_="orders", to="payments"):
+    with lab.fault("http_delay", fixedDelay=draw.integer(1100, 2900), from_="orders", to="payments"):
         response = order(lab)
     expect_summary(lab, "payments took more than a second", response, written())
 
 
 @pytest.mark.points(3)
-def test_callers_get_the_id(lab):
+def test_callers_get_the_id(lab, draw):
     """Every response carries the ID that is in the log"""
     seen = []
-    for story, method, path, body, _ in (REQUESTS[0], *REQUESTS):
+    sent = requests(draw)
+    for story, method, path, body, _ in (sent[0], *sent):
         written = reader(lab, "orders")
         response = send(lab, method, path, body)
         given = expect_id(lab, story, response, written())
@@ -184,9 +168,10 @@ def test_payments_gets_the_id(lab):
 
 
 @pytest.mark.points(1)
-def test_keeps_the_callers_id(lab):
+def test_keeps_the_callers_id(lab, draw):
     """A caller's own ID is kept and passed on"""
-    for sent in ("Mobile-17", "Mobile-17", "7", "0B1E7C52-9D4A-4F3B-8A61-5C2D7E9F0A13", LONG_ID, None, "", ""):
+    own, short = draw.id(f"{draw.name()}-"), str(draw.integer(1, 9))
+    for sent in (own, own, short, "0B1E7C52-9D4A-4F3B-8A61-5C2D7E9F0A13", LONG_ID + draw.word(), None, "", ""):
         written, charged = reader(lab, "orders"), reader(lab, "payments")
         response = order(lab, headers=None if sent is None else {"X-Request-ID": sent})
         story = f"the caller sent {'no' if sent is None else 'an empty' if not sent else sent + ' as its'} X-Request-ID"
@@ -202,8 +187,9 @@ def test_keeps_the_callers_id(lab):
         expect_passed_on(lab, response, charged())
     for path in ("/health", "/orders/o-404"):
         written = reader(lab, "orders")
-        response = lab.get(SERVICE + path, headers={"X-Request-ID": "mobile-19"})
-        expect_id(lab, f"a caller sent its own ID with GET {path}", response, written(), "mobile-19")
+        own = draw.id("mobile-")
+        response = lab.get(SERVICE + path, headers={"X-Request-ID": own})
+        expect_id(lab, f"a caller sent its own ID with GET {path}", response, written(), own)
 
 
 @pytest.mark.points(3)
@@ -232,7 +218,7 @@ def test_an_unexpected_error(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("ERROR is for failures that your team must fix. Log a success as INFO, and a 4xx as INFO or WARNING.")
-def test_levels(lab):
+def test_levels(lab, draw):
     """Normal events and callers' mistakes are not logged as errors"""
 
     def expect_quiet(story, status, entries):
@@ -240,7 +226,7 @@ def test_levels(lab):
         loud = [entry for entry in entries if level_of(entry) not in allowed]
         assert not loud, f"{story}, and orders logged {json.dumps(loud[0])}, expected nothing above {allowed[-1]}"
 
-    for story, method, path, body, status in REQUESTS:
+    for story, method, path, body, status in requests(draw):
         written = reader(lab, "orders")
         send(lab, method, path, body)
         expect_quiet(story, status, written())
@@ -251,15 +237,18 @@ def test_levels(lab):
 
 
 @pytest.mark.points(2)
-def test_no_card_numbers(lab):
+def test_no_card_numbers(lab, draw):
     """No card number or token reaches the log, however the request ends"""
+    card, secret = new_card(draw), draw.word() + draw.word()
+    tokens = {"Authorization": f"Bearer {secret}-1", "Cookie": f"session={secret}-2", f"X-{draw.name()}": f"{secret}-3"}
+    query = f"token={secret}-4&{draw.word()}={secret}-5"
 
     def lines_of(story, method, path, body=None):
         """Sends a request with tokens, and returns what orders logged, without the request's ID."""
         before = len(lab.logs("orders"))
-        response = send(lab, method, f"{path}?token=s3cret-query&sig=s3cret-signature", body, TOKENS)
+        response = send(lab, method, f"{path}?{query}", body, tokens)
         lines = lab.logs("orders")[before:].split("\n")
-        leaked = [line for line in lines if "s3cret" in line]
+        leaked = [line for line in lines if secret in line]
         lab.hint("Headers and query strings can contain tokens. Log `request.url.path`, and neither of those.")
         assert not leaked, f"{story}, with tokens in its headers and query string, and orders logged: {leaked[0][:400]}"
         return [line.replace(id_of(response) or "/", "/") for line in lines]
@@ -274,21 +263,46 @@ def test_no_card_numbers(lab):
             assert not shows(line, str(card)), f"{story} with the card {card}, and orders logged: {line[:400]}"
 
     for separator in (" ", "", "-"):
-        pay("a customer paid", OTHER_CARD.replace(" ", separator), item="cup")
+        pay("a customer paid", card.replace(" ", separator), item="cup")
     pay("a customer paid", SHORT_CARD, item="cup")
     pay("a customer tried to pay", STOLEN_CARD, item="cup")
-    pay("a caller ordered an unknown item", OTHER_CARD, item="spoon")
-    pay("a caller sent an order without an item", OTHER_CARD)
-    pay("a caller sent a number instead of a string", int(OTHER_CARD.replace(" ", "")), item="cup")
-    pay("a caller sent broken JSON", OTHER_CARD, body=f'{{"card": "{OTHER_CARD}", ')
+    pay("a caller ordered an unknown item", card, item=draw.word())
+    pay("a caller sent an order without an item", card)
+    pay("a caller sent a number instead of a string", int(card.replace(" ", "")), item="cup")
+    pay("a caller sent broken JSON", card, body=f'{{"card": "{card}", ')
     for path in ("/orders/o-1", "/orders/o-404", "/nowhere"):
         lines_of(f"a caller sent GET {path}", "GET", path)
     for failure in lab.every_failure("orders", to="payments", ways=["refused", "silent", 500]):
         with failure:
             if failure.number:
-                pay("payments failed, a customer tried to pay", OTHER_CARD, item="cup")
+                pay("payments failed, a customer tried to pay", card, item="cup")
     maintain(lab, True)
-    pay("payments returned a web page, a customer tried to pay", OTHER_CARD, item="cup")
+    pay("payments returned a web page, a customer tried to pay", card, item="cup")
+
+
+def requests(draw):
+    """One request for each way in which a healthy service can respond: story, method, path, body and status."""
+    missing, item, path = draw.id("o-"), draw.word(), f"/{draw.word()}"
+    method = draw.choice(["DELETE", "PUT", "PATCH"])
+    return (
+        ("a customer ordered a cup", "POST", "/orders", CUP, 201),
+        ("a customer looked at an order", "GET", f"/orders/o-1?view={draw.word()}", None, 200),
+        ("a health check arrived", "GET", "/health", None, 200),
+        ("a card was declined", "POST", "/orders", CUP | {"card": STOLEN_CARD}, 402),
+        (f"a caller asked for the unknown order {missing}", "GET", f"/orders/{missing}", None, 404),
+        (f"a caller ordered the unknown item {item}", "POST", "/orders", CUP | {"item": item}, 422),
+        ("a caller sent an order without an item", "POST", "/orders", {"card": GOOD_CARD}, 422),
+        ("a caller sent an order that is not JSON", "POST", "/orders", '{"item": ', 422),
+        (f"a caller asked for the unknown path {path}", "GET", path, None, 404),
+        ("a browser asked for an icon", "GET", "/favicon.ico", None, 404),
+        (f"a caller sent {method} /orders", method, "/orders", None, 405),
+    )
+
+
+def new_card(draw):
+    """A card number whose groups of digits are unlikely to turn up in a log by chance, as a port or a status."""
+    first, second, third, last = ("".join(draw.choice("12789") for _ in range(count)) for count in (3, 4, 3, 3))
+    return f"2{first} {second} {third}0 6{last}"
 
 
 def send(lab, method, path, body, headers=None):

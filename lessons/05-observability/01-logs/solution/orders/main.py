@@ -35,7 +35,7 @@ app = FastAPI(title="orders", lifespan=lifespan)
 async def log_request(request: Request, call_next) -> Response:
     """Give the request a correlation ID, and log how it ended."""
     request_id.set(request.headers.get("x-request-id") or str(uuid4()))
-    begun = time.monotonic()
+    start = time.monotonic()
     try:
         response = await call_next(request)
     except Exception:
@@ -45,7 +45,7 @@ async def log_request(request: Request, call_next) -> Response:
         "method": request.method,
         "path": request.url.path,
         "status": response.status_code,
-        "ms": round((time.monotonic() - begun) * 1000),
+        "ms": round((time.monotonic() - start) * 1000),
     }
     log.info("request", extra={"fields": fields})
     response.headers["X-Request-ID"] = request_id.get()
@@ -70,7 +70,7 @@ async def create_order(wanted: NewOrder) -> dict:
     log.info("new order: %s", wanted.item)
     if wanted.item not in PRICES:
         log.info("the shop has no %s", wanted.item)
-        raise HTTPException(404, f"the shop has no {wanted.item}")
+        raise HTTPException(422, f"the shop has no {wanted.item}")
     order_id = f"o-{len(ORDERS) + 1}"
     ORDERS[order_id] = {"id": order_id, "item": wanted.item, "paid": False}
     log.info("charging the card")

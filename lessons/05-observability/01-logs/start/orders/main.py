@@ -46,7 +46,7 @@ async def create_order(wanted: NewOrder) -> dict:
     log.info("new order: %s", wanted)
     if wanted.item not in PRICES:
         log.error("unknown item")
-        raise HTTPException(404, f"the shop has no {wanted.item}")
+        raise HTTPException(422, f"the shop has no {wanted.item}")
     order_id = f"o-{len(ORDERS) + 1}"
     ORDERS[order_id] = {"id": order_id, "item": wanted.item, "paid": False}
     log.info("charging the card")
