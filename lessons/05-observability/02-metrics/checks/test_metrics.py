@@ -73,18 +73,6 @@ RECORDINGS = (
         (11.8, 0.308, 2.26),
     ),
     (
-        "of 100 requests per second, 12 to other routes or with other methods were slow and got a 501, 504 or 511",
-        [
-            Traffic(80),
-            Traffic(4, 307),
-            Traffic(4, 429),
-            Traffic(4, 504, 0.4, method="POST", route="/orders"),
-            Traffic(4, 501, 0.4, route="unknown"),
-            Traffic(4, 511, 2, method="DELETE"),
-        ],
-        (100, 0.12, 0.469),
-    ),
-    (
         "only 15 requests arrived per minute, and three of them failed after 2 s",
         [Traffic(0.2), Traffic(0.05, 500, 2)],
         (0.25, 0.2, 2.125),
@@ -93,28 +81,28 @@ RECORDINGS = (
 
 
 @pytest.mark.points(2)
-def test_exposes_metrics(lab):
+def test_exposes_metrics(lab, draw):
     """GET /metrics counts and times each request, by method, route and status"""
     quiet(lab)
     before = scrape(lab)
     for method, path, status, route in (
         ("GET", "/orders/o-1", 200, ROUTE),
         ("GET", "/orders/o-2?view=full", 200, ROUTE),
-        ("GET", "/orders/o-404", 404, ROUTE),
-        ("GET", "/nowhere", 404, "unknown"),
+        ("GET", draw.id("/orders/o-"), 404, ROUTE),
+        ("GET", f"/{draw.word()}", 404, "unknown"),
         ("GET", "/orders/health", 404, ROUTE),
         ("GET", "/orders/metrics?from=/health", 404, ROUTE),
-        ("GET", "/health-food", 404, "unknown"),
-        ("GET", "/metrics-old", 404, "unknown"),
+        ("GET", f"/health-{draw.word()}", 404, "unknown"),
+        ("GET", f"/metrics-{draw.word()}", 404, "unknown"),
         ("OPTIONS", "/", 404, "unknown"),
         ("GET", "/orders/o-1/", 307, None),
-        ("DELETE", "/orders/o-1", 405, None),
+        (draw.choice(["DELETE", "PUT", "PATCH"]), "/orders/o-1", 405, None),
     ):
         response = lab.request(method, SERVICE + path)
         lab.hint("Return the response that `call_next` gave you. If no route matched, the scope has no `route` key.")
         assert response.status == status, f"{method} {path} got {response.status or response.error}, expected {status}"
         before = expect_measured(lab, f"{method} {path} got {status}", before, [response], route)
-    mood(lab, pause=1.2)
+    mood(lab, pause=draw.integer(11, 24) / 10)
     responses = lab.load(ORDER, every=0.25, for_=1)
     expect_measured(lab, f"{len(responses)} slow requests overlapped", before, responses, ROUTE)
     bounds = sorted({dict(labels)["le"] for name, labels in before if name == f"{DURATION}_bucket"}, key=float)
@@ -223,14 +211,14 @@ def test_duration(lab):
 
 
 @pytest.mark.points(2)
-def test_last_minute(lab):
+def test_last_minute(lab, draw):
     """Each rule covers exactly the last minute, across all routes, statuses and replicas"""
     lab.get(f"{SERVICE}/health")
     # If the service measures these routes, its rules have to exclude them.
     measured = {dict(labels).get("route") for _, labels in scrape(lab) + scrape(lab)}
     routes = [route for route in ("/health", "/metrics") if route in measured]
     internal = [Traffic(25, status, route=route, replica=3) for route in routes for status in (200, 500)]
-    for story, recording, truth in RECORDINGS:
+    for story, recording, truth in (*RECORDINGS, varied_recording(draw)):
         found = replay(lab, recording + internal, list(EXPRESSIONS))
         for (name, values), expected in zip(found.items(), truth):
             lab.hint(ONE_NUMBER if len(values) > 1 else f"{EXPRESSIONS[name]} {INTERNAL if internal else ''}".strip())
@@ -238,13 +226,14 @@ def test_last_minute(lab):
 
 
 @pytest.mark.points(2)
-def test_few_series(lab):
+def test_few_series(lab, draw):
     """Cardinality stays low: new IDs and paths create no new series"""
     quiet(lab)
 
     def visit(numbers):
         for number in numbers:
-            for path in (f"/orders/o-{number}", f"/orders/o-1?page={number}", f"/admin-{number}.php", f"/{number}/x"):
+            word = draw.word()
+            for path in (f"/orders/o-{number}", f"/orders/o-1?page={number}", f"/{word}.php", f"/{number}/{word}"):
                 lab.get(SERVICE + path)
             lab.delete(f"{SERVICE}/orders/o-{number}")
         with lab.fault("http_abort", httpStatus=503, from_="orders", to="payments"):
@@ -253,11 +242,11 @@ def test_few_series(lab):
     def series():
         return {(name, labels) for name, labels in scrape(lab) if dict(labels).get("route", "")[:8] != "/metrics"}
 
-    visit([1, 4])
+    visit([1, draw.id()])
     known = series()
     lab.hint(COUNT)
     assert any(name == REQUESTS for name, _ in known), f"callers sent requests, and /metrics has no {REQUESTS}"
-    visit([2, 3, 5])
+    visit([2, 3, draw.id()])
     new = sorted(series() - known)
     lab.hint(
         "Each new label value creates a series. Label every metric with the route template, `/orders/{order_id}`, and "
@@ -288,6 +277,26 @@ def test_two_replicas(lab):
     lab.load(ORDER, every=0.5, for_=20)
     lab.hint("Apply `rate` first and `sum` second. `rate` notices when a counter restarts from 0, but a sum hides it.")
     near(lab, RATE, 2, 0.4, "2 requests per second arrived while one replica restarted")
+
+
+def varied_recording(draw):
+    """One more for RECORDINGS, with unusual statuses, routes and methods."""
+    total, statuses = draw.integer(90, 200), draw.sample(range(501, 600), 3)
+    story = (
+        f"of {total} requests per second, 12 to other routes or with other methods were slow and got a "
+        f"{statuses[0]}, {statuses[1]} or {statuses[2]}"
+    )
+    traffic = [
+        Traffic(total - 20),
+        Traffic(4, 307),
+        Traffic(4, draw.integer(400, 499)),
+        Traffic(4, statuses[0], 0.4, method="POST", route=f"/{draw.word()}"),
+        Traffic(4, statuses[1], 0.4, route="unknown"),
+        Traffic(4, statuses[2], 2, method="DELETE"),
+    ]
+    # The p95 lies among the eight requests in the bucket from 0.25 s to 0.5 s, where Prometheus interpolates.
+    p95 = 0.25 + 0.25 * (0.95 * total - (total - 12)) / 8
+    return story, traffic, (total, round(12 / total, 3), round(p95, 3))
 
 
 def quiet(lab):
