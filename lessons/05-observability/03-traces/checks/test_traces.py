@@ -12,7 +12,6 @@ TOPIC = "paid-orders"
 PACKING = 200  # ms
 KETTLE = {"item": "kettle", "address": "12 Mill Lane"}
 
-TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736"
 SPAN_ID = "00f067aa0ba902b7"
 
 PLACE = "POST /orders"
@@ -148,17 +147,18 @@ def test_ten_orders(lab):
 
 
 @pytest.mark.points(2)
-def test_message_without_context(lab):
+def test_message_without_context(lab, draw):
     """A message without a valid context gets its parcel, and its own trace"""
     ship(lab)
+    trace_id = new_trace_id(draw)
     variants = (
         {},
-        {"source": "old-shop", "note": ""},
-        {"traceparent": "broken", "source": "café"},
+        {draw.word(): draw.word(), "note": ""},
+        {"traceparent": draw.word(), "source": "café"},
         {"traceparent": ""},
         {"traceparent": f"00-{'z' * 32}-{SPAN_ID}-01"},
         {"traceparent": f"00-{'0' * 32}-{SPAN_ID}-01"},
-        {"traceparent": f"ff-{TRACE_ID}-{SPAN_ID}-01"},
+        {"traceparent": f"ff-{trace_id}-{SPAN_ID}-01"},
     )
     # Orders stores these, but publishes nothing, so they have no parcels yet.
     with lab.fault("http_abort", httpStatus=503, from_="orders", to="payments"):
@@ -170,7 +170,7 @@ def test_message_without_context(lab):
             f"a message arrived with the headers {headers}, and shipping did not handle it, expected a parcel"
         )
     found = traces(lab)
-    assert TRACE_ID not in found, "a traceparent had the invalid version ff, and shipping used it, expected a new trace"
+    assert trace_id not in found, "a traceparent had the invalid version ff, and shipping used it, expected a new trace"
     lab.hint(LEAKED)
     assert all(len(served(spans, SHOW)) <= 1 for spans in found.values()), (
         "messages without a context followed an order, and the work for several is in one trace, expected one each"
@@ -178,13 +178,13 @@ def test_message_without_context(lab):
 
 
 @pytest.mark.points(2)
-def test_failed_message(lab):
+def test_failed_message(lab, draw):
     """A message that fails is marked as an error, and does not affect the next one"""
     placed = ship(lab)
     failed = {}  # What went wrong, by trace ID.
 
     def fail(story, body):
-        trace_id = f"{TRACE_ID[:-2]}{len(failed):02x}"
+        trace_id = new_trace_id(draw)
         failed[trace_id] = story
         headers = {"source": "café", "traceparent": f"00-{trace_id}-{SPAN_ID}-01", "version": "1", "note": ""}
         expect_logged(story, body, headers)
@@ -206,14 +206,15 @@ def test_failed_message(lab):
         )
         lab.sleep(0.5)
 
-    fail("a message named an order that does not exist", json.dumps({"order_id": "o-404"}))
+    missing, text = draw.id("o-"), draw.word()
+    fail(f"a message named the order {missing}, which does not exist", json.dumps({"order_id": missing}))
     succeed({})
-    fail("a message's body was not JSON", "not JSON")
+    fail(f"a message's body was `{text}`, which is not JSON", text)
     fail("a message's body had no order_id", "{}")
     fail("a message's body was a list", "[]")
     fail("a message's body was empty", "")
-    succeed({"traceparent": "broken"})
-    expect_logged("a message had no headers, and its body was not JSON", "not JSON", {})
+    succeed({"traceparent": draw.word()})
+    expect_logged("a message had no headers, and its body was not JSON", draw.word(), {})
     for failure in lab.every_failure("shipping", to="orders", ways=["reset", "refused", "silent", 503, "garbage"]):
         with failure:
             if failure.number:
@@ -291,6 +292,10 @@ def ship(lab):
 
 def publish(lab, order_id, headers):
     lab.publish("kafka", TOPIC, json={"order_id": order_id}, key=order_id, headers=headers)
+
+
+def new_trace_id(draw):
+    return "".join(f"{draw.integer(1, 0xFFFFFFFF):08x}" for _ in range(4))
 
 
 def address_calls(lab):

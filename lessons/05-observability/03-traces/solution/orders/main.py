@@ -51,7 +51,7 @@ async def show_order(order_id: str) -> dict:
 @app.post("/orders", status_code=201)
 async def create_order(wanted: NewOrder) -> dict:
     if wanted.item not in PRICES:
-        raise HTTPException(404, f"the shop has no {wanted.item}")
+        raise HTTPException(422, f"the shop has no {wanted.item}")
     order = {"id": f"o-{len(ORDERS) + 1}", **wanted.model_dump()}
     ORDERS[order["id"]] = order
     response = await app.state.payments.post(
