@@ -3,6 +3,7 @@
 The nights leave room for the optional slow burn alert, which fires if more than 0.6 % of six hours' requests fail.
 """
 
+import math
 import pathlib
 
 import pytest
@@ -13,7 +14,7 @@ SUM = "Put a plain `sum` around each `rate` and `increase`, because `/` and `and
 WAKES = f"{RATIO} {SUM} This alert needs no `for`."
 STEADY = f"{RATIO} Without a plain `sum` around both rates, Prometheus divides series by series."
 HOUR = "Use a window of a full hour. A short blip barely changes an hour's error ratio, and customers simply try again."
-CLIENTS = 'A 404 is the caller\'s mistake. Count only `status=~"5.."` as errors, but divide by all requests.'
+CLIENTS = 'A 4xx is the caller\'s mistake. Count only `status=~"5.."` as errors, but divide by all requests.'
 SHORT = "Require the same threshold over the last five minutes as well, with `and`, and do not use `keep_firing_for`."
 HANDFUL = 'With so few requests, a ratio means little. Add `and sum(increase(...{status=~"5.."}[1h])) > 5`.'
 ENOUGH = f"More than five errors in the last hour are enough. {SUM}"
@@ -31,11 +32,14 @@ MIXED = "all errors are on one route and replica, and half of all requests get a
 
 
 @pytest.mark.points(4)
-def test_sleeps(lab):
+def test_sleeps(lab, draw):
     """No one is paged for what can wait until morning"""
     sleeps(lab, "a night without errors", STEADY, between(0, 60))
     sleeps(lab, "four requests in a thousand fail, all night", STEADY, between(0, 180, failed=0.004))
-    sleeps(lab, "during a deployment, 40 % of requests fail for one minute", HOUR, between(100, 101, failed=0.4))
+    # At most 0.5 % of the night so far, which leaves the slow burn alert quiet too.
+    share, start = draw.integer(30, 50), draw.integer(100, 115)
+    blip = between(start, start + 1, failed=share / 100)
+    sleeps(lab, f"during a deployment, {share} % of requests fail for one minute", HOUR, blip)
     sleeps(lab, "2.5 % of requests fail for half an hour", HOUR, between(150, 180, failed=0.025))
     sleeps(lab, "1.43 % of requests fail for 70 minutes", RATIO, between(120, 190, BUSY, failed=0.0143))
     bot = between(60, 130, requests=1200, missing=0.9, failed=0.005)
@@ -49,15 +53,22 @@ def test_sleeps(lab):
     sleeps(lab, "there are no customers at all", "No traffic is not an outage. Use `up`.", between(0, 60, 0))
     uneven = mixed(lambda minute: 0.0428 * (minute >= 150), 170)
     sleeps(lab, f"4.28 % of requests fail for 20 minutes, or 1.43 % of the hour's ({MIXED})", TOGETHER, *uneven)
+    status = draw.integer(400, 499)
+    sleeps(lab, f"half of all requests get a {status}", CLIENTS, between(60, 70, failed=0.5, status=status))
 
 
 @pytest.mark.points(4)
-def test_wakes(lab):
+def test_wakes(lab, draw):
     """Someone is paged in time when customers suffer"""
     wakes(lab, "every request fails", 2, WAKES, between(120, 125, failed=1))
     wakes(lab, "30 % of requests get a 500", 5, WAKES, between(120, 130, failed=0.3, status=500))
-    wakes(lab, "10 % of requests get a 502", 11, WAKES, between(120, 135, failed=0.1, status=502))
-    wakes(lab, "3 % of requests get a 504", 31, WAKES, between(120, 155, failed=0.03, status=504))
+    share, status = draw.integer(6, 20), draw.integer(501, 599)
+    # The minutes until the hour's ratio passes 1.44 %, and two more for the page.
+    within = math.ceil(60 * 1.44 / share) + 2
+    outage = between(120, 124 + within, failed=share / 100, status=status)
+    wakes(lab, f"{share} % of requests get a {status}", within, WAKES, outage)
+    status = draw.choice([502, 504])
+    wakes(lab, f"3 % of requests get a {status}", 31, WAKES, between(120, 155, failed=0.03, status=status))
     wakes(lab, "1.46 % of requests fail", 62, WAKES, between(120, 185, BUSY, failed=0.0146))
     wakes(lab, "one of two replicas fails every request", 4, WAKES, between(0, 125), between(120, 125, failed=1))
     uneven = mixed(lambda minute: 0.1 * (minute >= 120), 132, status=511)
