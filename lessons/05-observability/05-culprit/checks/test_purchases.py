@@ -9,8 +9,10 @@ PURCHASES = "http://shop:8000/purchases"
 VISITS = "http://customers:8000/visits"
 VERDICTS = "http://fraud:8000/customers"
 DISPUTES = "http://history:8000/disputes"
-# Three regulars with hundreds of orders, an occasional customer, and a new one without any orders.
-HONEST = ("c-85", "c-140", "c-235", "c-62", "c-63")
+# Honest customers with hundreds of orders, with a single one, and with none.
+REGULARS = [f"c-{number}" for number in range(80, 245, 5)]
+OCCASIONAL = [f"c-{number}" for number in range(1, 1000, 7) if number % 5]
+NEW = [f"c-{number}" for number in range(7, 1000, 7) if number % 5]
 DISPUTED = {"c-13": "newest", "c-55": "newest", "c-75": "ninth newest", "c-70": "twentieth newest"}
 BUDGET = 0.5  # seconds
 
@@ -30,9 +32,9 @@ NO_GUESS = "Without history, fraud cannot tell a thief from an honest customer. 
 
 
 @pytest.mark.points(3)
-def test_regular_customers(lab):
+def test_regular_customers(lab, draw):
     """Customers are served in time, however much they have ordered"""
-    for customer in HONEST:
+    for customer in (*draw.sample(REGULARS, 3), draw.choice(OCCASIONAL), draw.choice(NEW)):
         start = lab.now
         response = buy(lab, customer)
         calls = len(lab.events("http.request", from_="fraud", to="history", since=start))
@@ -48,9 +50,9 @@ def test_regular_customers(lab):
 
 
 @pytest.mark.points(3)
-def test_many_regular_customers(lab):
+def test_many_regular_customers(lab, draw):
     """When many regulars arrive at once, each still gets the right response in time"""
-    customers = [f"c-{number}" for number in range(70, 195, 5)]
+    customers = draw.shuffled(["c-70", "c-75", *draw.sample(REGULARS, 23)])
     alone = buy(lab, "c-200").elapsed
     before, start = len(lab.logs("payments")), lab.now
     answer = lab.post(VISITS, json={"customers": customers, "every": 0})
@@ -70,15 +72,14 @@ def test_many_regular_customers(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(GUARD)
-def test_disputes(lab):
+def test_disputes(lab, draw):
     """Customers who have disputed a recent payment are still refused"""
     for customer, which in DISPUTED.items():
         response = buy(lab, customer)
         assert response.status == 402, (
             f"{customer} has disputed their {which} order, tried to buy a cup and got {outcome(response)}, expected 402"
         )
-    # One has a single order, and the other has hundreds.
-    returning = ("c-8", "c-85")
+    returning, new = (draw.choice(OCCASIONAL), draw.choice(REGULARS)), draw.choice(NEW)
     for customer in returning:
         lab.hint(LOSES)
         response = buy(lab, customer)
@@ -90,10 +91,10 @@ def test_disputes(lab):
         assert response.status == 402, (
             f"{customer} bought a cup, disputed it, tried to buy another and got {outcome(response)}, expected 402"
         )
-    buy(lab, "c-63")  # no orders yet
+    buy(lab, new)
     judged = [line for line in lab.logs("fraud").splitlines() if "judged" in line]
     lab.hint("The next incident will need that log entry too. Keep the `log.info` call in `judge`.")
-    for customer in (*DISPUTED, *returning, "c-63"):
+    for customer in (*DISPUTED, *returning, new):
         found = sum(bool(re.search(rf"{customer}\b", line)) for line in judged)
         purchases = 2 if customer in returning else 1
         assert found >= purchases, f"fraud logged {found} `judged` entries for {customer}, expected {purchases}"

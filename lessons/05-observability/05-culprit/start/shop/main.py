@@ -40,7 +40,7 @@ async def health() -> dict:
 @app.post("/purchases", status_code=201)
 async def buy(wanted: Purchase) -> dict:
     if wanted.item not in PRICES:
-        raise HTTPException(404, f"the shop has no {wanted.item}")
+        raise HTTPException(422, f"the shop has no {wanted.item}")
     reserved = await app.state.stock.post(f"/items/{wanted.item}/reservations")
     if reserved.status_code == 409:
         raise HTTPException(409, f"no {wanted.item} is left")
