@@ -31,6 +31,18 @@ class Traffic:
     until: float = 0
 
 
+def quantile(share: float, traffic: list[Traffic]) -> float:
+    """What `histogram_quantile` makes of these streams. It interpolates within a bucket."""
+    rank = share * sum(one.per_second for one in traffic)
+    low, below = 0.0, 0.0
+    for high in map(float, BUCKETS):
+        within = sum(one.per_second for one in traffic if one.seconds <= high)
+        if within >= rank:
+            break
+        low, below = high, within
+    return low + (high - low) * (rank - below) / (within - below)
+
+
 @dataclass(frozen=True)
 class Recording:
     """`shown` is the dashboard's time range, and `step` the time between two points of a graph, both in seconds."""

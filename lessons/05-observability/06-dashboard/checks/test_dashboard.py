@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 from panels import GRAPH, NUMBER, RATE, SHARE, TIME, Panel
-from recordings import DAY, HOUR, MINUTE, Recording, Traffic
+from recordings import DAY, HOUR, MINUTE, Recording, Traffic, quantile
 
 PRODUCTS, ORDER, CHECKOUT, UNKNOWN = "/products", "/orders/{order_id}", "/checkout", "unknown"
 
@@ -91,16 +91,6 @@ def month(story, *traffic, **more):
 MONTHS = (
     (
         month(
-            "for 30 days, 0.4 % of requests took 0.6 s, and the others 0.4 s or less",
-            Traffic(6),
-            Traffic(3.96, CHECKOUT, 0.4, replica=2),
-            Traffic(0.04, CHECKOUT, 0.6),
-        ),
-        0.996,
-        GOOD,
-    ),
-    (
-        month(
             "for 30 days, 0.3 % of requests got a 5xx at once, 0.3 % got one after 2 s, and 10 % got a quick 404",
             Traffic(8.94),
             Traffic(1, ORDER, status=404),
@@ -135,31 +125,55 @@ MONTHS = (
 )
 
 
+def usual_month(draw):
+    """One more for MONTHS. Less than half of its budget is spent, so what is spent differs from what is left."""
+    slow = draw.integer(10, 45) / 10_000
+    recording = month(
+        f"for 30 days, {percent(slow)} of requests took 0.6 s, and the others 0.4 s or less",
+        Traffic(6),
+        Traffic(4 - 10 * slow, CHECKOUT, 0.4, replica=2),
+        Traffic(10 * slow, CHECKOUT, 0.6),
+    )
+    return recording, 1 - slow, GOOD
+
+
+def with_a_new_route(draw):
+    """STEADY with one more route, whose requests all fail. Returns the recording, and that route's traffic."""
+    seconds = draw.choice([0.07, 0.2, 0.4, 0.7, 4])
+    new = Traffic(draw.integer(10, 60), f"/{draw.word()}", seconds, draw.integer(500, 599))
+    story = f"{STORY}. Another {new.per_second} went to {new.route}, and got a {new.status} after {seconds} s"
+    return Recording(story, [*BUSY, new]), new
+
+
 def slow_month(share):
     story = f"for 30 days, {percent(share)} of requests took 2 s"
     return month(story, Traffic(100 * (1 - share)), Traffic(100 * share, CHECKOUT, 2))
 
 
 @pytest.mark.points(2)
-def test_rate(lab):
+def test_rate(lab, draw):
     """Rate shows the requests per second of each route"""
     panel = Panel(lab, "Rate", GRAPH, RATE)
     expected = {PRODUCTS: 71, ORDER: 20, CHECKOUT: 7, UNKNOWN: 2}
-    for recording, hint in ((STEADY, BY_ROUTE), *VARIATIONS):
+    recording, new = with_a_new_route(draw)
+    shows(panel, recording, expected | {new.route: new.per_second}, BY_ROUTE)
+    for recording, hint in VARIATIONS:
         shows(panel, recording, expected, hint)
 
 
 @pytest.mark.points(3)
-def test_errors(lab):
+def test_errors(lab, draw):
     """Errors shows the share of requests that get a 5xx"""
     panel = Panel(lab, "Errors", GRAPH, SHARE)
-    for recording, hint in ((STEADY, RATIO), *VARIATIONS):
+    recording, new = with_a_new_route(draw)
+    shows(panel, recording, {"": (4 + new.per_second) / (100 + new.per_second)}, RATIO)
+    for recording, hint in VARIATIONS:
         shows(panel, recording, {"": 0.04}, hint)
     shows(panel, Recording("no request has ever failed", CALM), {"": 0}, ZERO)
 
 
 @pytest.mark.points(3)
-def test_duration(lab):
+def test_duration(lab, draw):
     """Duration shows the p50 and the p99 of all requests"""
     panel = Panel(lab, "Duration", GRAPH, TIME)
     names = [line.name for line in panel.lines(STEADY)]
@@ -167,36 +181,42 @@ def test_duration(lab):
     assert all(any(wanted in name.lower() for name in names) for wanted in ("p50", "p99")), (
         f"{STORY}: Duration showed {', '.join(names[:4]) or 'no data'}, expected lines named p50 and p99"
     )
-    for recording, hint in ((STEADY, QUANTILE), *VARIATIONS):
+    recording, _ = with_a_new_route(draw)
+    expected = {"p50": quantile(0.5, recording.traffic), "p99": quantile(0.99, recording.traffic)}
+    shows(panel, recording, expected, QUANTILE, allows_more=True)
+    for recording, hint in VARIATIONS:
         shows(panel, recording, {"p50": 0.0201, "p99": 1.75}, hint, allows_more=True)
 
 
 @pytest.mark.points(2)
-def test_routes(lab):
+def test_routes(lab, draw):
     """p99 by route shows which route is slow"""
     panel = Panel(lab, "p99 by route", GRAPH, TIME)
     expected = {PRODUCTS: 0.0249, ORDER: 0.0498, CHECKOUT: 2.45, UNKNOWN: 0.00495}
-    for recording, hint in ((STEADY, PER_ROUTE), *VARIATIONS):
+    recording, new = with_a_new_route(draw)
+    shows(panel, recording, expected | {new.route: quantile(0.99, [new])}, PER_ROUTE)
+    for recording, hint in VARIATIONS:
         shows(panel, recording, expected, hint)
 
 
 @pytest.mark.points(4)
-def test_good_requests(lab):
+def test_good_requests(lab, draw):
     """Good requests shows the SLI over 30 days, in red when it misses the SLO"""
     panel = Panel(lab, "Good requests", NUMBER, SHARE)
-    for recording, good, hint in MONTHS:
+    for recording, good, hint in (usual_month(draw), *MONTHS):
         shows(panel, recording, {"": good}, hint, margin=0.0002)
     for slow, colour in ((0.0095, "green"), (0.0105, "red")):
         shows(panel, slow_month(slow), {"": 1 - slow}, GOOD, margin=0.0002, colour=colour)
 
 
 @pytest.mark.points(4)
-def test_budget(lab):
+def test_budget(lab, draw):
     """Budget left shows what remains of the error budget, and warns as it runs out"""
     panel = Panel(lab, "Budget left", NUMBER, SHARE)
-    for recording, good, hint in MONTHS:
+    for recording, good, hint in (usual_month(draw), *MONTHS):
         shows(panel, recording, {"": 1 - (1 - good) / 0.01}, f"{LEFT} {GOOD}" if hint == GOOD else hint, margin=0.015)
-    for slow, colour in ((0.0073, "green"), (0.0077, "orange"), (0.0098, "orange"), (0.0102, "red"), (0.03, "red")):
+    worst = draw.integer(15, 50) / 1000
+    for slow, colour in ((0.0073, "green"), (0.0077, "orange"), (0.0098, "orange"), (0.0102, "red"), (worst, "red")):
         left = 1 - slow / 0.01
         shows(panel, slow_month(slow), {"": left}, OVERSPENT if left < 0 else LEFT, margin=0.015, colour=colour)
 

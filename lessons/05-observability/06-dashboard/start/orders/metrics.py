@@ -28,7 +28,7 @@ async def measure(request: Request, call_next) -> Response:
     """Count and time the request, even if it raises an exception."""
     if request.url.path in INTERNAL:
         return await call_next(request)
-    begun = time.monotonic()
+    start = time.monotonic()
     status = 500
     try:
         response = await call_next(request)
@@ -38,7 +38,7 @@ async def measure(request: Request, call_next) -> Response:
         route = request.scope.get("route")
         path = route.path if route else "unknown"
         REQUESTS.labels(request.method, path, status).inc()
-        took = time.monotonic() - begun
+        took = time.monotonic() - start
         DURATION.labels(request.method, path, status).observe(took)
 
 
