@@ -63,16 +63,20 @@ def test_tables(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Add the order with its lines to the session, reduce each item's stock, and commit.")
-def test_orders(lab):
+def test_orders(lab, draw):
     """An accepted order is stored with its lines, and survives a crash"""
-    orders = [place(lab, TEA_SET), place(lab, [("kettle", 3)], customer="Ben")]
+    lines = [("teapot", draw.integer(1, 50)), ("cup", draw.integer(1, 400))]
+    orders = [place(lab, lines, customer=draw.name()), place(lab, [("kettle", 3)], customer=draw.name())]
     for order in orders:
         expect_stored(lab, order, "the order had been accepted")
-    expect_stock(lab, left_after(orders), "1 teapot, 4 cups and 3 kettles had been ordered")
+    expect_stock(lab, left_after(orders), f"one order was for {listed(lines)}, another for 3 kettles")
 
     lab.hint("`session.get` returns `None` if there is no such row. Return a 404 in that case.")
-    missing = lab.get(f"{ORDERS}/999")
-    assert missing.status == 404, f"there is no order 999, and GET /orders/999 got {missing.summary}, expected 404"
+    unknown = draw.id()
+    missing = lab.get(f"{ORDERS}/{unknown}")
+    assert missing.status == 404, (
+        f"there is no order {unknown}, and GET /orders/{unknown} got {missing.summary}, expected 404"
+    )
 
     with slow_database(lab):
         last = place(lab, TEA_SET)
@@ -98,15 +102,16 @@ def test_orders(lab):
 
 @pytest.mark.points(4)
 @pytest.mark.hint(ONE_COMMIT)
-def test_all_or_nothing(lab):
+def test_all_or_nothing(lab, draw):
     """An order is stored completely or not at all"""
     first = place(lab, TEA_SET)
+    cups, unsold = draw.integer(1, 400), f"rare {draw.word()}"
     # The bad line comes first or last, whether or not the service sorts the lines.
     for lines, item, status in (
-        ([("cup", 2), ("kettle", 4)], "kettle", 409),
-        ([("cup", 501), ("teapot", 1)], "cup", 409),
-        ([("cup", 2), ("elephant", 1)], "elephant", 422),
-        ([("kettle", 2), ("cup", 1), ("kettle", 2)], "kettle", 409),
+        ([("cup", cups), ("kettle", 4)], "kettle", 409),
+        ([("cup", draw.integer(497, 1000)), ("teapot", draw.integer(1, 80))], "cup", 409),
+        ([("cup", cups), (unsold, 1)], unsold, 422),
+        ([("kettle", 2), ("cup", cups), ("kettle", draw.integer(2, 3))], "kettle", 409),
     ):
         lab.hint(
             "Return a 422 if `session.get` finds no item, and a 409 if there is too little. Name the item. Reduce the "
@@ -207,14 +212,16 @@ def test_no_deadlock(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(PAGE)
-def test_list(lab):
+def test_list(lab, draw):
     """Orders are listed page by page, and a long page takes no longer than a short one"""
     expect_page(lab, "/orders", [], has_next=False)
-    orders = [place(lab, [("teapot", 1), ("cup", number)]) for number in range(1, 13)][::-1]
+    orders = [place(lab, [("teapot", 1), ("cup", number)]) for number in draw.integers(1, 40, count=12)][::-1]
     link = expect_page(lab, "/orders?limit=6", orders[:6], has_next=True).json()["next"]
     lab.hint("Keep only the IDs below `before`. `where` returns a new query, so write `query = query.where(...)`.")
     expect_page(lab, link, orders[6:], has_next=False)
     lab.hint(PAGE)
+    limit = draw.integer(2, 11)
+    expect_page(lab, f"/orders?limit={limit}", orders[:limit], has_next=True)
 
     since = lab.now
     with slow_database(lab):
