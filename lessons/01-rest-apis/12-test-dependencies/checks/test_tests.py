@@ -158,9 +158,9 @@ def test_notices_open_doors(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint("Give `address` in `NewOrder` the same `max_length` as the column.")
-def test_long_addresses(lab):
+def test_long_addresses(lab, draw):
     """On PostgreSQL, a long address gets 422, and your tests guard the limit"""
-    for length, expected in ((61, 422), (60, 201)):
+    for length, expected in ((61, 422), (60, 201), (draw.integer(62, 500), 422)):
         response = lab.post(ORDERS, json={"item": "cup", "address": "x" * length}, headers=signed_in())
         assert response.status == expected, (
             f"POST /orders with an address of {length} characters got {response.status}, expected {expected}"

@@ -16,8 +16,9 @@ What its tests can rely on: `app`, `find_customer`, `get_session` and
 `get_courier`. Importing this file neither reads a setting nor connects.
 """
 
+import asyncio
 import os
-from collections.abc import Iterator
+from collections.abc import AsyncIterator, Iterator
 from functools import cache
 from typing import Annotated, Literal
 
@@ -74,7 +75,20 @@ def get_engine() -> Engine:
     return create_engine(os.environ["DATABASE_URL"])
 
 
-def get_session() -> Iterator[Session]:
+# By default, the engine's pool has at most 15 connections.
+turns = asyncio.Semaphore(15)
+
+
+async def take_turn() -> AsyncIterator[None]:
+    """Wait for a connection here, where waiting occupies no thread."""
+    async with turns:
+        yield
+
+
+Turn = Annotated[None, Depends(take_turn)]
+
+
+def get_session(_turn: Turn) -> Iterator[Session]:
     with Session(get_engine()) as session:
         yield session
 
@@ -127,7 +141,8 @@ def list_orders(
 def show_order(
     order_id: int, customer: CustomerDep, session: SessionDep
 ) -> Order:
-    order = session.get(Order, order_id)
+    # An `integer` column holds numbers below 2**31.
+    order = session.get(Order, order_id) if 0 < order_id < 2**31 else None
     if order is None or order.customer != customer:
         raise HTTPException(404, f"there is no order {order_id}")
     return order
