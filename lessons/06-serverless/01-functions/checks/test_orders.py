@@ -49,9 +49,9 @@ ONCE = (
 
 
 @pytest.mark.points(2)
-def test_stores_an_order(lab):
+def test_stores_an_order(lab, draw):
     """An order can be stored and retrieved"""
-    orders = {f"{ORDERS}/b-1": "teapot", f"{ORDERS}/b-10": " Große Tasse ☕", f"{ORDERS}/B-1": "teapot", f"{ORDERS}/7": "42"}
+    orders = {f"{ORDERS}/b-1": "teapot", f"{ORDERS}/b-10": f" Große Tasse {draw.name()} ☕", f"{ORDERS}/B-1": "teapot", f"{ORDERS}/{draw.id()}": draw.id()}
     orders |= {f"{ORDERS}/b%202": "", f"{ORDERS}/{'b.2_' * 20}": "A very Large teapot. " * 15}
     for url, item in orders.items():
         response = store(lab, url, item)
@@ -68,19 +68,21 @@ def test_stores_an_order(lab):
 
 @pytest.mark.points(1)
 @pytest.mark.hint(ERRORS)
-def test_errors(lab):
+def test_errors(lab, draw):
     """Bad requests still get the right errors"""
-    response = lab.get(f"{ORDERS}/b-99")
-    assert response.status == 404, f"GET /orders/b-99 got {response.summary}, expected 404, because there is no such order"
-    for body in ('{"item": 3}', '{"item": null}', '{"item": ["cup"]}', "{}", "[]", '"item"', '{"item": "cup"', ""):
+    unknown = draw.id("b-")
+    response = lab.get(f"{ORDERS}/{unknown}")
+    assert response.status == 404, f"GET /orders/{unknown} got {response.summary}, expected 404, because there is no such order"
+    mistyped = [json.dumps({"item": item}) for item in (draw.integer(1, 999), None, [draw.word()])]
+    for body in (*mistyped, "{}", "[]", '"item"', '{"item": "cup"', ""):
         response = lab.put(TEAPOT, body=body, headers={"Content-Type": "application/json"})
         assert response.status == 422, f"PUT /orders/b-1 with the body `{body}` got {response.summary}, expected 422"
-    for method, url in (("POST", TEAPOT), ("PUT", f"{HOST}/parcels/b-1")):
+    for method, url in (("POST", TEAPOT), ("PUT", f"{HOST}/{draw.word()}/b-1")):
         response = lab.request(method, url, json={"item": "cup"})
         assert 400 <= response.status < 500, f"{method} {path(url)} got {response.summary}, expected 404 or 405"
     response = lab.get(TEAPOT)
     assert response.status == 404, f"every attempt to store b-1 was rejected, and GET /orders/b-1 got {response.summary}, expected 404"
-    response = lab.put(TEAPOT, json={"item": "cup", "id": "b-99", "note": "urgent"})
+    response = lab.put(TEAPOT, json={"item": "cup", "id": "b-99", draw.word(): "urgent"})
     lab.hint(SHAPE)
     assert read(response) == order_at(TEAPOT, "cup"), (
         f"PUT /orders/b-1 with further fields in its body got {response.summary}, expected them to be ignored"
@@ -109,16 +111,17 @@ def test_errors(lab):
 
 
 @pytest.mark.points(3)
-def test_many_at_once(lab):
+def test_many_at_once(lab, draw):
     """Simultaneous requests all see the order"""
-    store(lab, TEAPOT, "teapot")
+    url, item = new_order(draw)
+    store(lab, url, item)
     lab.hint(MEMORY)
-    for response in lab.burst(TEAPOT, times=3):
-        expect(response, "teapot", "a teapot was ordered, three requests then asked for the order at the same time")
+    for response in lab.burst(url, times=3):
+        expect(response, item, "an order was stored, three requests then asked for it at the same time")
 
 
 @pytest.mark.points(3)
-def test_changes(lab):
+def test_changes(lab, draw):
     """After an order changes, nobody sees the old version"""
     lab.burst(TEAPOT, times=3)
     for item, when in (("teapot", "three requests asked for an order before it existed, it was then stored"),
@@ -137,6 +140,10 @@ def test_changes(lab):
     lab.hint(COPY)
     for response in lab.burst(TEAPOT, times=3):
         expect(response, "cup", "an order was changed from a cup to a kettle and back")
+    puts = [("PUT", TEAPOT, {"item": draw.word()}) for _ in range(2)]
+    # Either of two simultaneous changes may win, but every environment must see the same winner.
+    steps = [*draw.sequence([*puts, ("GET", TEAPOT)]), puts, [("GET", TEAPOT)] * 3]
+    lab.compare(keep_latest, {"item": "cup"}, steps)
     lab.hint(CONSISTENT)
     for call in calls(lab, "GetItem", "Query", "Scan"):
         assert json.loads(call.body.text).get("ConsistentRead"), (
@@ -145,12 +152,13 @@ def test_changes(lab):
 
 
 @pytest.mark.points(2)
-def test_next_morning(lab):
+def test_next_morning(lab, draw):
     """The order is still there the next morning"""
-    store(lab, TEAPOT, "teapot")
+    url, item = new_order(draw)
+    store(lab, url, item)
     lab.sleep(16 * 3600)
     lab.hint(GONE)
-    expect(lab.get(TEAPOT), "teapot", "a teapot was ordered 16 hours ago")
+    expect(lab.get(url), item, "an order was stored 16 hours ago")
 
 
 @pytest.mark.points(1)
@@ -219,6 +227,19 @@ def test_connects_once(lab):
     assert not calls(lab, "CreateTable", "DescribeTable", "ListTables", since=start), (
         "a running environment set up the table again for a later request, expected it to do so only when it starts"
     )
+
+
+def new_order(draw):
+    """Returns the URL of an order, and its item."""
+    return f"{ORDERS}/{draw.id('b-')}", draw.word()
+
+
+def keep_latest(order, request):
+    """A model of PUT and GET for one order that exists."""
+    if request.method == "PUT":
+        order["item"] = request.json["item"]
+        return 200
+    return 200, order_at(request.url, order["item"])
 
 
 def store(lab, url, item):
