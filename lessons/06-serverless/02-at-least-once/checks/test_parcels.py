@@ -8,11 +8,6 @@ MIA = {"id": "b-1", "customer": "Mia", "item": "teapot"}
 BEN = {"id": "b-2", "customer": "Ben", "item": "cup"}
 NOBODY = {"id": "b-3", "item": "kettle"}
 ZOE = {"id": "b-4", "customer": "Zoe", "item": "kettle"}
-NOT_JSON = "no order at all"
-MALFORMED = [
-    NOT_JSON, {"id": "b-7", "customer": "Eva"}, {"customer": "Eva", "item": "cup"}, '"order b-9"',
-    '["id", "customer", "item"]', "null", "9876.5", NOBODY,
-]
 DAY = 24 * 3600
 
 EACH = (
@@ -71,14 +66,15 @@ TRANSIENT = (
 
 @pytest.mark.points(1)
 @pytest.mark.hint(EACH)
-def test_each_order(lab):
+def test_each_order(lab, draw):
     """Each order gets its parcel"""
     # More than one batch, with orders that differ only in their ID.
-    orders = [MIA, BEN, *({**MIA, "id": f"b-1{number}", "item": "cup"} for number in range(10))]
+    repeated = {"customer": draw.name(), "item": draw.word()}
+    orders = [MIA, BEN, *({"id": f"b-1{draw.id()}", **repeated} for _ in range(draw.integer(9, 12)))]
     orders += [
         {**BEN, "id": "B-2"},
         {"id": "7", "customer": " Zoë O'Neil", "item": "Große Tasse ☕ "},
-        {**ZOE, "sent": True, "price": 9.5},
+        {**ZOE, "sent": True, draw.word(): 9.5},
         *({**BEN, "id": f"{'b.2/' * 20}{number}", "item": "42"} for number in range(2)),
     ]
     send(lab, *orders)
@@ -93,37 +89,43 @@ def test_each_order(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(ALONE)
-def test_broken_order(lab):
+def test_broken_order(lab, draw):
     """A malformed order does not affect the others"""
-    send(lab, BEN, NOBODY, ZOE)
+    ben, nobody, zoe, mia = vary(draw, BEN, NOBODY, ZOE, MIA)
+    send(lab, ben, nobody, zoe)
     lab.sleep(21)
-    send(lab, MIA)
+    send(lab, mia)
     lab.sleep(80)
     when = "an order without a customer arrived between Ben's and Zoe's, Mia's followed later"
     if any(parcel.get("customer", {}).get("S") not in ("Ben", "Zoe", "Mia") for parcel in parcels(lab)):
         lab.hint(NO_DEFAULTS)
-    expect_parcels(lab, when, BEN, ZOE, MIA)
+    expect_parcels(lab, when, ben, zoe, mia)
     lab.hint(BOTH)
-    assert not is_deleted(lab, NOBODY), f"{when}, and the malformed order was deleted as if it had succeeded, expected it to be kept"
-    expect_no_retry(lab, when, BEN, ZOE, MIA)
-    corrected = {**NOBODY, "customer": "Eva"}
+    assert not is_deleted(lab, nobody), f"{when}, and the malformed order was deleted as if it had succeeded, expected it to be kept"
+    expect_no_retry(lab, when, ben, zoe, mia)
+    corrected = {**nobody, "customer": "Eva"}
     send(lab, corrected)
     lab.sleep(20)
     lab.hint(TRANSIENT)
-    expect_parcels(lab, "a malformed order was sent again with its customer, Eva", BEN, ZOE, MIA, corrected)
+    expect_parcels(lab, "a malformed order was sent again with its customer, Eva", ben, zoe, mia, corrected)
 
 
 @pytest.mark.points(3)
-def test_dead_letters(lab):
+def test_dead_letters(lab, draw):
     """Malformed messages, and only those, end up in a dead-letter queue"""
-    send(lab, MALFORMED[0], BEN, *MALFORMED[1:-1], ZOE, MALFORMED[-1])
+    ben, zoe, nobody = vary(draw, BEN, ZOE, NOBODY)
+    malformed = [
+        f"no {draw.word()} at all", {"id": draw.id("b-"), "customer": draw.name()}, {"customer": draw.name(), "item": "cup"},
+        json.dumps(draw.id("order b-")), '["id", "customer", "item"]', "null", f"{draw.id()}.5", nobody,
+    ]
+    send(lab, malformed[0], ben, *malformed[1:-1], zoe, malformed[-1])
     lab.sleep(900)
-    for message in MALFORMED:
+    for message in malformed:
         expect_dead_letter(lab, message)
-    when = f"{len(MALFORMED)} malformed messages arrived together with Ben's and Zoe's orders"
-    expect_no_retry(lab, when, BEN, ZOE)
+    when = f"{len(malformed)} malformed messages arrived together with Ben's and Zoe's orders"
+    expect_no_retry(lab, when, ben, zoe)
     lab.hint(ALONE if len(parcels(lab)) < 2 else NO_DEFAULTS)
-    expect_parcels(lab, when, BEN, ZOE)
+    expect_parcels(lab, when, ben, zoe)
     lab.hint(PATIENCE)
     # The function may itself forward a message that can never succeed.
     for dead in lab.events("bus.dead", process="aws"):
@@ -146,10 +148,11 @@ def test_dead_letters_are_kept(lab):
 
 
 @pytest.mark.points(3)
-def test_comes_again(lab):
+def test_comes_again(lab, draw):
     """A duplicate order does not get a second parcel"""
+    mia, ben, zoe = vary(draw, MIA, BEN, ZOE)
     with lab.fault("redelivery", to="aws", queue="orders", delay=30_000):
-        send(lab, MIA)
+        send(lab, mia)
         lab.sleep(20)
         ship(lab)
         lab.sleep(30)
@@ -157,21 +160,21 @@ def test_comes_again(lab):
     expect_nothing_to_send(lab, "Mia's parcel was shipped, SQS then delivered her order again")
     lab.sleep(20 * 3600)
     # The same order, although not the same text.
-    again = dict(reversed(MIA.items()))
-    send(lab, again, BEN, BEN, ZOE)
+    again = dict(reversed(mia.items()))
+    send(lab, again, ben, ben, zoe)
     lab.sleep(20)
     when = "20 hours after her parcel was shipped, the app resent Mia's order, followed by two copies of Ben's and one of Zoe's"
     lab.hint(MESSAGE if len(parcels(lab)) >= 3 else DONE)
-    expect_parcels(lab, when, MIA, BEN, ZOE)
+    expect_parcels(lab, when, mia, ben, zoe)
     lab.hint(REPLACED)
     assert len(to_send(lab)) == 2, f"{when}, and {len(to_send(lab))} parcels are waiting to be shipped, expected 2"
     lab.hint(DONE)
-    left = lab.lag("aws", "orders") + sum(moved(lab, order) is not None for order in (MIA, again, BEN))
+    left = lab.lag("aws", "orders") + sum(moved(lab, order) is not None for order in (mia, again, ben))
     assert left == 0, f"{when}, and 20 s later a duplicate is still in a queue, expected it to be deleted"
     for parcel in to_send(lab):
         update(lab, parcel, "shelf", {"S": "A7"})
     before = parcels(lab)
-    send(lab, {**BEN, "attempt": 3})
+    send(lab, {**ben, "attempt": draw.integer(2, 9)})
     lab.sleep(20)
     lab.hint(REPLACED if len(parcels(lab)) == len(before) else KEY)
     assert parcels(lab) == before, (
@@ -220,6 +223,11 @@ def test_table_fails(lab):
     assert not is_deleted(lab, MIA), f"{when}, and it was deleted without a parcel, expected it to stay in a queue"
     lab.hint(PATIENCE)
     assert count >= 3 or not moved(lab, MIA), f"{when}, and it was given up after attempt {count}, expected at least 3"
+
+
+def vary(draw, *orders):
+    """Returns the orders, each with a drawn ID and item."""
+    return [{**order, "id": draw.id("b-"), "item": draw.word()} for order in orders]
 
 
 def send(lab, *messages):
@@ -314,6 +322,6 @@ def expect_dead_letter(lab, message):
 
 
 def expect_nothing_to_send(lab, when):
-    assert parcels(lab), "Mia ordered a teapot, and the table has no parcel for her, expected one"
+    assert parcels(lab), "Mia placed an order, and the table has no parcel for her, expected one"
     found = len(to_send(lab))
     assert found == 0, f"{when}, and {'1 more parcel is' if found == 1 else f'{found} more parcels are'} waiting to be shipped to her, expected none"
