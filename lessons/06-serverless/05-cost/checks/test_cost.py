@@ -5,7 +5,6 @@ import json
 import pytest
 
 RECEIPTS = "http://receipts:8080/receipts"
-SIGNATURES = {"o-1": 797194, "o-2": 261561}
 SEARCH = "http://search:8080/search"
 
 MILLION = 1_000_000
@@ -64,10 +63,10 @@ ALL_DAY = (
 
 
 @pytest.mark.points(3)
-def test_receipts_in_time(lab):
+def test_receipts_in_time(lab, draw):
     """A receipt arrives within a second"""
     when = "three customers asked for a receipt at the same time"
-    for response in lab.burst(f"{RECEIPTS}/o-1", times=3):
+    for response in lab.burst(f"{RECEIPTS}/{draw.id('o-')}{draw.word()}", times=3):
         expect_receipt(lab, response, when)
         lab.hint(PROCESSOR)
         assert response.elapsed <= 1, f"{when}, and one waited {response.elapsed:.2f} s, expected at most 1 s"
@@ -89,15 +88,15 @@ def test_receipts_bill(lab):
 
 
 @pytest.mark.points(2)
-def test_each_customer(lab):
+def test_each_customer(lab, draw):
     """Each order gets exactly one email"""
     first = [("mia@example.com", "cup"), ("ben@example.com", "kettle"), ("mia@example.com", "teapot"), ("mia@example.com", "cup")]
     place(lab, first)
     expect_emails(lab, first, "four orders arrived, three of them from Mia", RECORDS)
-    second = [*first, *customers(12), first[0], ("Zoe.O'Neil+shop@mail.example.com", "Große Tasse ☕")]
+    second = [*first, *drawn_customers(draw, draw.integer(9, 15)), first[0], ("Zoe.O'Neil+shop@mail.example.com", "Große Tasse ☕")]
     place(lab, second[len(first) : -1])
-    lab.publish("aws", "orders", json={"email": second[-1][0], "item": second[-1][1], "gift": True})
-    expect_emails(lab, second, "four orders arrived, 14 more followed later", RECORDS)
+    lab.publish("aws", "orders", json={"email": second[-1][0], "item": second[-1][1], draw.word(): True})
+    expect_emails(lab, second, f"four orders arrived, {len(second) - len(first)} more followed later", RECORDS)
     lab.hint(ISOLATE)
     left = lab.lag("aws", "orders")
     assert left == 0, f"all emails were sent, and {left} orders are still in the queue, expected none"
@@ -136,10 +135,13 @@ def test_mails_in_time(lab):
 
 
 @pytest.mark.points(2)
-def test_malformed_order(lab):
+def test_malformed_order(lab, draw):
     """A malformed order affects nobody else, and is not deleted"""
-    malformed = ["no order at all", '{"item": "cup"}', '{"email": "eva@example.com"}', "null", '["item", "email"]', "9876.5"]
-    orders = customers(len(malformed) + 1)
+    malformed = [
+        f"no {draw.word()} at all", json.dumps({"item": draw.word()}), json.dumps({"email": f"{draw.word()}@example.com"}),
+        "null", '["item", "email"]', f"{draw.id()}.5",
+    ]
+    orders = drawn_customers(draw, len(malformed) + 1)
     for body, order in zip(malformed, orders):
         lab.publish("aws", "orders", body)
         place(lab, [order])
@@ -222,6 +224,10 @@ def customers(count):
     return [(f"customer-{number}@example.com", "cup") for number in range(count)]
 
 
+def drawn_customers(draw, count):
+    return [(f"{draw.word()}@example.com", draw.word()) for _ in range(count)]
+
+
 def place(lab, orders):
     for customer, item in orders:
         lab.publish("aws", "orders", json={"item": item, "email": customer})
@@ -260,9 +266,14 @@ def expect_receipt(lab, response, when):
     lab.hint(ONE_AT_A_TIME if response.status == 429 else PROCESSOR)
     assert response.status == 200, f"{when}, and got {response.summary} after {response.elapsed:.1f} s, expected a receipt"
     order = response.url.rsplit("/", 1)[1]
-    receipt = {"order": order, "signature": SIGNATURES[order]}
+    receipt = {"order": order, "signature": signature(order)}
     lab.hint(UNCHANGED)
     assert response.json() == receipt, f"{when}, and got {response.summary}, expected {json.dumps(receipt)}"
+
+
+def signature(order):
+    """What `sign` in receipts returns. Its loop is linear in its first value, so one known signature gives all others."""
+    return (797_194 + (sum(order.encode()) - sum(b"o-1")) * pow(31, 1_200_000, 1_000_003)) % 1_000_003
 
 
 def times(count):

@@ -11,5 +11,5 @@ def send(emails: list[dict]) -> None:
     It raises an exception if the mail server does not accept them.
     """
     body = json.dumps(emails).encode()
-    with urlopen(Request("http://mailserver:8025/emails", body)):
+    with urlopen(Request("http://mailserver:8025/emails", body), timeout=10):
         pass
