@@ -32,11 +32,13 @@ EXTREMES = [
     "The model identifies features by position only: distance, items, hour, weekday, rain. "
     "Pass it exactly the values of this order, in that sequence."
 )
-def test_minutes(lab):
+def test_minutes(lab, draw):
     """Customers receive the model's prediction, in whole minutes"""
     for order, minutes in KNOWN:
         expect_prediction(lab, order, minutes)
     expect_prediction(lab, dict(reversed(ORDER.items())), 38)
+    for order in drawn_orders(draw, 3):
+        expect_prediction(lab, order)
 
 
 @pytest.mark.points(4)
@@ -84,11 +86,11 @@ def test_others_do_not_wait(lab):
     "The model card, model.yaml, gives the `range` of each of the five features. "
     "Copy those limits into `Field(ge=..., le=...)`."
 )
-def test_nonsense(lab):
+def test_nonsense(lab, draw):
     """Orders outside the model card's ranges are rejected with 422, and all others are accepted"""
     # Leaves time for a warm-up run to finish.
     lab.sleep(1)
-    start, invalid = lab.now, invalid_orders()
+    start, invalid = lab.now, invalid_orders(draw)
     for what, order, hint in invalid:
         if hint:
             lab.hint(hint)
@@ -117,11 +119,11 @@ def test_nonsense(lab):
 @pytest.mark.hint(
     "Pass all the rows to `session.run` in a single call, and return one result for each order, in the same sequence."
 )
-def test_many(lab):
+def test_many(lab, draw):
     """A batch of 0 to 500 orders takes at most one run of the model"""
     # A service that loads the model this late fails another check.
     lab.post(f"{URL}/predict", json=ORDER)
-    for size in (100, 500, 3, 1):
+    for size in (draw.integer(20, 150), 500, 3, 1):
         lab.sleep(0.01)
         start = lab.now
         response = expect_batch(lab, [KNOWN[(size + number) % len(KNOWN)] for number in range(size)])
@@ -131,11 +133,31 @@ def test_many(lab):
         took = response.elapsed
         assert took < usual + 0.6, f"a batch of {size} orders took {took:.1f} s, expected about {usual:.1f} s"
     expect_batch(lab, [(dict(reversed(order.items())), minutes) for order, minutes in KNOWN[:3]])
+    # The log keeps the inputs of a run's first 12 rows.
+    expect_batch(lab, [(order, None) for order in drawn_orders(draw, draw.integer(2, 8))])
     lab.hint("The model cannot run on an empty batch. Return `[]` without calling it.")
     expect_batch(lab, [])
 
 
-def invalid_orders():
+def drawn_orders(draw, count):
+    whole = FEATURES[1:]
+    return [
+        {"distance_km": draw.integer(5, 250) / 10, **{name: draw.integer(*RANGES[name]) for name in whole}}
+        for _ in range(count)
+    ]
+
+
+def model_output(lab, order, asked):
+    """Returns the minutes that the model has predicted for this order, before any rounding."""
+    wanted, width = [order[name] for name in FEATURES], len(FEATURES)
+    for run in lab.events("model.run"):
+        for row, minutes in enumerate(run.outputs[0]["values"] if run.outputs else []):
+            if run.inputs[0]["values"][row * width : (row + 1) * width] == pytest.approx(wanted, abs=0.001):
+                return minutes
+    pytest.fail(f"{asked} never ran the model on {wanted}, expected the model's prediction for that order")
+
+
+def invalid_orders(draw):
     """Each is a description, an order with one mistake, and the hint to show from there on."""
     found = []
 
@@ -146,12 +168,14 @@ def invalid_orders():
         step = 0.01 if name == "distance_km" else 1
         add(name, round(low - step, 2))
         add(name, round(high + step, 2))
-    add("distance_km", 300)
-    add("distance_km", -3)
+    add("distance_km", draw.integer(26, 999))
+    add("distance_km", draw.integer(-99, 0))
+    name = draw.choice(FEATURES[1:])
+    add(name, RANGES[name][1] + draw.integer(2, 99))
     for name in FEATURES[1:]:
         add(name, RANGES[name][0] + 0.5, "Only `distance_km` is a `float`. Declare the other four as `int`.")
     for name in FEATURES:
-        add(name, "many", "Declare each field as a number, so that Pydantic rejects anything else.")
+        add(name, draw.word(), "Declare each field as a number, so that Pydantic rejects anything else.")
     add("distance_km", [4.3])
     add("rain", "")
     for name in FEATURES:
@@ -166,12 +190,14 @@ def expect_rejected(lab, path, body, what):
     assert response.status == 422, f"POST {path} with {what} got {response.summary}, expected 422"
 
 
-def expect_prediction(lab, order, minutes, when=""):
+def expect_prediction(lab, order, minutes=None, when=""):
+    """Without `minutes`, expects whatever the model has predicted."""
     response = lab.post(f"{URL}/predict", json=order)
     asked = f"{when}POST /predict with {order}"
     assert response.status == 200, f"{asked} got {response.summary}, expected 200"
+    minutes = minutes or model_output(lab, order, asked)
     assert is_right(lab, response.json(), minutes), (
-        f"{asked} returned {response.text[:200]}, expected {minutes} minutes"
+        f"{asked} returned {response.text[:200]}, expected {round(minutes)} minutes"
     )
 
 
@@ -183,8 +209,9 @@ def expect_batch(lab, known, when=""):
     is_complete = isinstance(found, list) and len(found) == len(known)
     assert is_complete, f"{asked} returned {response.text[:200]}, expected a list of {len(known)} predictions"
     for number, (one, (order, minutes)) in enumerate(zip(found, known, strict=True), 1):
+        minutes = minutes or model_output(lab, order, asked)
         assert is_right(lab, one, minutes), (
-            f"{asked} returned {one} for order {number}, {order}, expected {minutes} minutes"
+            f"{asked} returned {one} for order {number}, {order}, expected {round(minutes)} minutes"
         )
     return response
 
@@ -193,6 +220,8 @@ def is_right(lab, prediction, minutes):
     number = prediction.get("minutes") if isinstance(prediction, dict) else None
     if not isinstance(number, int | float):
         lab.hint('Each prediction has the form `{"minutes": 38}`. A list that holds one number is not a number.')
-    elif 0 < abs(number - minutes) <= 1:
+        return False
+    is_nearest = number % 1 == 0 and abs(number - minutes) <= 0.5
+    if not is_nearest and abs(number - minutes) <= 1:
         lab.hint("Round to the nearest whole minute with `round`. `int` only cuts off the fraction.")
-    return number == minutes
+    return is_nearest
