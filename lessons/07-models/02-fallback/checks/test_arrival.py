@@ -20,7 +20,7 @@ RECORD_ALL = (
 
 @pytest.mark.points(2)
 @pytest.mark.hint('If the model responds within 0.4 s, return its prediction with `"source": "model"`.')
-def test_model(lab):
+def test_model(lab, draw):
     """While the model works, customers receive its predictions"""
     for order in BY_MODEL:
         expect_model(lab, order, "the model was working")
@@ -28,13 +28,15 @@ def test_model(lab):
         for order in BY_MODEL:
             expect_model(lab, order, "the model took 0.35 s")
     lab.hint("Customers must not queue behind each other. Await the call, and do not hold a lock around it.")
-    with mood(lab, {"delay": 0.3, "minutes": 38}):
+    minutes = draw.integer(10, 180)
+    with mood(lab, {"delay": 0.3, "minutes": minutes}):
         for response in lab.burst(f"{ORDERS}/o-1/arrival", times=6):
-            expect(lab, response, "o-1", "the model took 0.3 s for six customers at once", "model", 38)
+            expect(lab, response, "o-1", "the model took 0.3 s for six customers at once", "model", minutes)
     lab.hint("The fallback is for orders that exist. Look the order up first, outside any `try`.")
-    for response in lab.burst(f"{ORDERS}/o-99/arrival", times=5):
+    unknown = draw.id("o-")
+    for response in lab.burst(f"{ORDERS}/{unknown}/arrival", times=5):
         assert response.status == 404, (
-            f"there is no order o-99, but asking for it got {response.summary}, expected 404"
+            f"there is no order {unknown}, but asking for it got {response.summary}, expected 404"
         )
     expect_model(lab, "o-1", "five customers had asked about an unknown order")
 
@@ -44,9 +46,9 @@ def test_model(lab):
     "Put `asyncio.timeout(0.4)` around the whole call. After a `TimeoutError`, an `httpx2.HTTPError` or an error "
     "status, fall back on the rule: 15 minutes, plus 5 per kilometre."
 )
-def test_slow_or_gone(lab):
+def test_slow_or_gone(lab, draw):
     """If the model is slow or unavailable, customers receive the rule's estimate in time"""
-    ways = ["slow", "refused", "reset", "silent", "lost-response", 400, 404, 429, 500, 503]
+    ways = ["slow", "refused", "reset", "silent", "lost-response", 400, draw.choice((401, 403, 404, 409)), 429, 500, draw.integer(501, 504)]
     bodies = {}
     for failure in lab.every_failure("orders", to="models", ways=ways):
         if failure.way is None:
@@ -80,10 +82,12 @@ def test_slow_or_gone(lab):
 
 @pytest.mark.points(4)
 @pytest.mark.hint("Validate the prediction before you return it. If it is not a number from 10 to 180, use the rule.")
-def test_nonsense(lab):
+def test_nonsense(lab, draw):
     """Customers never see an implausible prediction, and always see a plausible one"""
     bodies = {}
-    for minutes in (2280, -4, 0, 9.9, 180.1, "soon", "38", [38]):
+    plausible = draw.integer(11, 178)
+    too_long, negative = draw.integer(181, 9999), draw.integer(-99, -1)
+    for minutes in (too_long, negative, 0, 9.9, 180.1, draw.word(), str(plausible), [plausible]):
         with mood(lab, {"minutes": minutes}):
             response = expect_rule(lab, "o-2", f"the model predicted {minutes!r} minutes")
         expect_no_details(lab, response, bodies.setdefault("o-2", response.json()))
@@ -93,20 +97,20 @@ def test_nonsense(lab):
         "`TypeError`. Fall back on the rule in each case."
     )
     odd = [f'{{"minutes": {value}}}' for value in ("null", "NaN", "1e999")]
-    for body in ("<html>Back soon</html>", "{}", "[38]", "38", *odd):
+    for body in (f"<html>{draw.name()} is back soon</html>", "{}", "[38]", "38", *odd):
         with mood(lab, {"body": body}):
             response = expect_rule(lab, "o-2", f"the model returned 200 with the body {body}")
         expect_no_details(lab, response, bodies["o-2"])
         keep_closed(lab)
     lab.hint("Look at the status before you trust the body.")
-    for status in (500, 429):
+    for status in (draw.integer(500, 511), 429):
         with mood(lab, {"status": status, "body": '{"minutes": 60}'}):
             expect_rule(lab, "o-1", f"the model returned {status}, with a number in the body")
         keep_closed(lab)
     lab.hint(NO_DETAILS)
     lab.assert_no_leak(*DETAILS)
     lab.hint("10 and 180 are plausible, and so is a fraction such as 44.8. Pass these predictions on.")
-    for minutes in (10, 180, 44.8, 44.2):
+    for minutes in (10, 180, plausible + 0.8, draw.integer(10, 179) + 0.2):
         with mood(lab, {"minutes": minutes}):
             response = lab.get(f"{ORDERS}/o-1/arrival")
         expect(lab, response, "o-1", f"the model predicted {minutes} minutes", "model", minutes)
@@ -117,14 +121,15 @@ def test_nonsense(lab):
     "Create one `CircuitBreaker` at module level. Ask `breaker.allows_call()` before each call, and report the "
     "outcome with `breaker.record(...)`."
 )
-def test_long_outage(lab):
+def test_long_outage(lab, draw):
     """Five failures of any kind open the breaker, and it closes again once the model has recovered"""
+    status, nonsense = draw.integer(501, 511), draw.integer(-99, -2)
     outages = [
         ("timed out", lambda: mood(lab, HANGS), ""),
         ("were refused", lambda: lab.fault("down", **LINK), "A connection error is a failure too."),
         ("returned 500", lambda: mood(lab, {"status": 500}), "A 5xx response is a failure too."),
-        ("returned 503", lambda: mood(lab, {"status": 503}), "A 5xx response is a failure too."),
-        ("predicted -4 minutes", lambda: mood(lab, {"minutes": -4}), "An implausible prediction is a failure too."),
+        (f"returned {status}", lambda: mood(lab, {"status": status}), "A 5xx response is a failure too."),
+        (f"predicted {nonsense} minutes", lambda: mood(lab, {"minutes": nonsense}), "An implausible prediction is a failure too."),
         ("returned HTML", lambda: mood(lab, {"body": "<html>"}), "An unreadable response is a failure too."),
         ("returned {}", lambda: mood(lab, {"body": "{}"}), "An unreadable response is a failure too."),
     ]

@@ -1,6 +1,7 @@
 """The orders service. It tells customers when their order will arrive."""
 
 import asyncio
+import logging
 import os
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -51,7 +52,12 @@ async def predict(order: dict) -> int | None:
         if response.is_success:
             minutes = response.json()["minutes"]
             failed = not is_plausible(minutes)
-    except (TimeoutError, httpx2.HTTPError, ValueError, KeyError, TypeError):
+        if failed:
+            logging.warning("no prediction: %s %.99s", response, response.text)
+    except (
+        TimeoutError, httpx2.HTTPError, ValueError, KeyError, TypeError
+    ) as error:
+        logging.warning("no prediction: %r", error)
         failed = True
     breaker.record(failed)
     return None if failed else minutes
