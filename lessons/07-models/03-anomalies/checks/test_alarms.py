@@ -22,7 +22,7 @@ FIVE = range(2, 6)
 
 @pytest.mark.points(4)
 @pytest.mark.hint(LEARN)
-def test_jumps(lab):
+def test_jumps(lab, draw):
     """Sudden jumps raise an alarm, upwards or downwards, at any temperature"""
     downwards = "A drop is a jump too. Measure its size with `abs`."
     quiet = Sensor("quiet", 15, 0.15).learn(A_DAY).jump(8, True, hint=LEARN).learn(60).jump(-8, True, hint=downwards)
@@ -32,7 +32,7 @@ def test_jumps(lab):
     repaired.jump(8, True, ", a day after it became less noisy", ADAPT)
     new = Sensor("new", 18, 0.5).jump(1).jump(-1).jump(1).jump(8, True, ", soon after it was installed", START)
     limits = f"Only jumps matter, so remove any fixed limits. If there are none, your threshold is too low. {START}"
-    cold, hot = Sensor("cold", -4, 0.5), Sensor("hot", 35, 0.5)
+    cold, hot = Sensor("cold", degrees(draw, -20, -4), 0.5), Sensor("hot", degrees(draw, 35, 60), 0.5)
     for sensor in (cold, hot):
         sensor.ordinary(18, "", limits)
     cold.jump(-8, True, ", far below 0 °C", limits)
@@ -50,7 +50,9 @@ def test_jumps(lab):
     precise.jump(9, True, ", a day after it became even quieter", scale)
     zero = Sensor("zero", 0.5, 0.5).jump(1).jump(-1).jump(-1)
     zero.jump(8, True, hint="0.0 is a valid reading, but it is falsy. Test with `is None`, or use `state.get`.")
-    play(lab, quiet, noisy, repaired, new, cold, hot, zero, precise, sudden, spike)
+    other = drawn_sensor(draw)
+    other.jump(draw.choice((1, -1)) * draw.integer(9, 20), True, hint=LEARN)
+    play(lab, quiet, noisy, repaired, new, cold, hot, zero, precise, sudden, spike, other)
 
     lab.hint(LEARN)
     alarms, week = watch_a_week(lab)
@@ -65,18 +67,18 @@ def test_jumps(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Count in `state` how many readings in a row have been equal.")
-def test_stuck(lab):
+def test_stuck(lab, draw):
     """A stuck sensor raises an alarm from the sixth equal reading until its value changes"""
     hints = {
         True: "Count the equal readings in a row, including the first. Raise an alarm whenever the count is 6 or more.",
         False: f"Up to five equal readings can be chance. {RESET}",
     }
     stuck = {FIVE: False, range(6, 999): True}
-    twice = Sensor("twice", 18, 0.5).learn(18)
-    for total in (30, 8):
+    twice = Sensor("twice", degrees(draw, 10, 25), 0.5).learn(18)
+    for total in (draw.integer(20, 40), draw.integer(6, 10)):
         twice.hold(total, stuck, hints).jump(0.2, False, ", after being stuck", RESET).learn(18)
     frozen = Sensor("frozen", 0.5, 0.5).jump(-1).hold(8, {range(6, 999): True}, hints)
-    broken = Sensor("broken", 21.3, 0.5).hold(8, {range(2, 5): False, range(6, 999): True}, hints)
+    broken = Sensor("broken", degrees(draw, 10, 25), 0.5).hold(8, {range(2, 5): False, range(6, 999): True}, hints)
     # An anomaly ends a run of equal readings, and is the first of the next.
     moved = Sensor("moved", -3.7, 0.5).learn(9).hold(4, {FIVE: False}, hints).jump(12).hold(8, stuck, hints)
     moved.jump(-15).hold(8, stuck, hints).change(0.01, False, "a change of 0.01 °C, after being stuck", RESET)
@@ -87,7 +89,7 @@ def test_stuck(lab):
 
 @pytest.mark.points(4)
 @pytest.mark.hint(LEARN)
-def test_false_alarms(lab):
+def test_false_alarms(lab, draw):
     """Ordinary readings raise hardly any false alarms"""
     first = 'The first reading has nothing to be compared with. `state.get("last", celsius)` makes its jump 0.'
     new = Sensor("new", 18, 0.5)
@@ -105,8 +107,8 @@ def test_false_alarms(lab):
     for _ in range(3):
         steady.hold(5, {FIVE: False}, {False: f"Up to five equal readings can be chance. {RESET}"}).learn(9)
     exact = "A sensor is stuck only if its readings are exactly equal, one after the other."
-    for degrees in (0.4, -0.4) * 6 + (0.01,) * 7:
-        steady.change(degrees, False, f"a change of {abs(degrees)} °C", exact)
+    for change in (0.4, -0.4) * 6 + (0.01,) * 7:
+        steady.change(change, False, f"a change of {abs(change)} °C", exact)
     revived = Sensor("revived", 18, 0.5).learn(36).hold(100, {}, {})
     zeros = "Do not learn from jumps of 0, or every jump looks huge once the sensor works again."
     revived.ordinary(18, ", after being stuck for 16 hours", f"{zeros} {RESET}")
@@ -118,7 +120,9 @@ def test_false_alarms(lab):
     wild = Sensor("wild", 20, 1.0).learn(36).learn(A_DAY, usual=2.5)
     wild.jump(3, False, hint=f"The threshold depends only on the usual jump, and has no upper limit. {LEARN}")
     wild.hold(8, {}, {}).jump(-3, False, ", after being stuck", KEEP)
-    play(lab, new, noisy, ageing, moved, steady, revived, coarse, early, wild)
+    other = drawn_sensor(draw).ordinary(9, "", LEARN)
+    other.jump(draw.choice((1, -1)) * draw.integer(20, 28) / 10, False, hint=LEARN)
+    play(lab, new, noisy, ageing, moved, steady, revived, coarse, early, wild, other)
 
     lab.hint(f"{LEARN} {ADAPT}")
     alarms, week = watch_a_week(lab)
@@ -142,6 +146,15 @@ def test_memory(lab):
         busy.learn(10).jump(20).jump(-20)
     dead = Sensor("dead", 18.25, 0.2).hold(A_DAY, {}, {})
     publish(lab, [busy, dead])
+
+
+def degrees(draw, low, high):
+    return draw.integer(100 * low, 100 * high) / 100
+
+
+def drawn_sensor(draw):
+    """Returns a sensor with a drawn temperature and noise, after a day of ordinary readings."""
+    return Sensor("other", degrees(draw, 15, 22), draw.integer(15, 100) / 100).learn(A_DAY)
 
 
 def play(lab, *sensors):
@@ -172,6 +185,7 @@ def publish(lab, sensors):
 
 def watch_a_week(lab):
     """Returns the sensor and the minute of each alarm, and the week's readings."""
+    # Not drawn: the limits are statistical, so a correct detector is not sure to meet them in every week.
     before = report(lab)["seen"]
     sent = lab.post(f"http://sensors:8001/measurements?seed={lab.seed}&days={DAYS}", timeout=120).json()["sent"]
     return alarms_after(lab, before + sent), list(measurements(lab.seed, DAYS))
