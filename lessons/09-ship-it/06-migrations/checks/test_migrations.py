@@ -30,6 +30,7 @@ UNCHANGED = (
 SAME_BODY = "Callers must see no difference: `id`, `customer` and `item`, with the customer from whichever column has a value."
 LOCK = "Queries queued behind the migration. Set a `lock_timeout` of 1 s in env.py, so that it covers every revision."
 RETRY = "An attempt that cannot get its lock fails. Give every Job a `backoffLimit` that outlasts a report, such as 4."
+GAVE_UP = "A `LockNotAvailable` in the log of a Job that then completed is intended, and is not the cause."
 
 
 @pytest.mark.points(3)
@@ -41,9 +42,9 @@ def test_expand(lab):
 
 @pytest.mark.points(4)
 @pytest.mark.hint(BRIDGE)
-def test_both_versions(lab):
+def test_both_versions(lab, draw):
     """Version 2 fills the new column, and gets along with version 1"""
-    release = Release(lab)
+    release = Release(lab, draw)
     release.expand()
     release.roll_out("v2", BRIDGE)
     release.expect_new_column_filled()
@@ -52,9 +53,9 @@ def test_both_versions(lab):
 
 @pytest.mark.points(5)
 @pytest.mark.hint(BACKFILL)
-def test_release(lab):
+def test_release(lab, draw):
     """The whole release loses nothing, even if v3 is rolled back on the way"""
-    release = Release(lab)
+    release = Release(lab, draw)
     release.expand()
     release.roll_out("v2", BRIDGE)
     release.backfill()
@@ -79,10 +80,12 @@ def test_during_a_report(lab):
 class Release:
     """Takes the steps of the release while customers order, and reads every order back after each step."""
 
-    def __init__(self, lab, with_reports=False):
+    def __init__(self, lab, draw=None, with_reports=False):
         self.lab = lab
+        self.draw = draw
         self.with_reports = with_reports
         self.steps = 0
+        self.has_retried = False
         self.orders = {1: {"id": 1, "customer": "Mia", "item": "teapot"}, 2: {"id": 2, "customer": "Omar", "item": "cup"}}
         lab.hint("Leave `orders:v1`, its two replicas and the database as they were. The checks start the Jobs themselves.")
         spec = lab.kubectl("get deployment orders -o json").json()["spec"]
@@ -90,9 +93,13 @@ class Release:
         assert image == "orders:v1", f"the cluster started with {image}, expected orders:v1"
         self.expect_columns("before the release", "id", "name", "item")
 
+    def hint(self, text):
+        """A Job that began during a report leaves tracebacks behind, which would distract from a later failure."""
+        self.lab.hint(f"{text} {GAVE_UP}" if self.has_retried else text)
+
     def expand(self):
         self.migrate("0002", EXPAND)
-        self.lab.hint(UNCHANGED if set(self.columns()) == {"id", "name", "item"} else EXPAND)
+        self.hint(UNCHANGED if set(self.columns()) == {"id", "name", "item"} else EXPAND)
         self.expect_columns("after Job 0002", "id", "name", "item", "customer")
 
     def backfill(self):
@@ -128,21 +135,24 @@ class Release:
         lab = self.lab
         self.steps += 1
         order = {"customer": f"Customer {self.steps}", "item": "kettle"}
-        lab.hint(JOB if command.startswith("apply") else finishing)
+        if self.draw:
+            order = {"customer": f"{self.draw.name()} O'{self.draw.name()}", "item": self.draw.word()}
+        self.hint(JOB if command.startswith("apply") else finishing)
         run = lab.deploy(command, load=ORDERS, method="POST", json=order, every=0.75, within=120, after=1.5)
         for response in run.responses:
-            lab.hint(LOCK if response.elapsed > LONGEST_WAIT else writing)
+            self.hint(LOCK if response.elapsed > LONGEST_WAIT else writing)
             assert response.elapsed <= LONGEST_WAIT, (
                 f"during {step}, POST /orders took {response.elapsed:.1f} s, expected at most {LONGEST_WAIT} s"
             )
             assert response.status == 201, f"during {step}, POST /orders got {response.summary}, expected 201"
             expected = {"id": response.json().get("id"), **order}
-            lab.hint(SAME_BODY)
+            self.hint(SAME_BODY)
             assert response.json() == expected, f"during {step}, the body was {response.text}, expected {json.dumps(expected)}"
             self.orders[expected["id"]] = expected
-        lab.hint(finishing)
+        self.hint(finishing)
         assert run.settled, f"{step} did not finish within 120 s: {run.problem}"
-        lab.hint(reading)
+        self.has_retried = self.with_reports
+        self.hint(reading)
         self.expect_orders(f"after {step}")
 
     def expect_orders(self, when):
