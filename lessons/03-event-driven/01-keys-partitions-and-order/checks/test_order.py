@@ -63,7 +63,7 @@ def test_shows_every_order(lab):
 
 
 @pytest.mark.points(5)
-def test_keeps_the_order(lab):
+def test_keeps_the_order(lab, draw):
     """No order goes backwards when a consumer has a slow link to the board"""
     far = lab.arm("latency", **FAR)
     place(lab, 12)
@@ -78,15 +78,17 @@ def test_keeps_the_order(lab):
     far.clear()
     # The board closes a connection after 5 idle seconds. That must not happen while an update is being delayed.
     lab.sleep(3)
+    number = draw.integer(12, 99_999)
     # Only the first update is slow, and it stays within HTTPX2's 5 s timeout.
     with lab.fault("http_delay", fixedDelay=3000, to="board"):
-        place(lab, 1, first=12)
+        place(lab, 1, first=number)
         lab.sleep(0.5)
     lab.sleep(4)
-    statuses = lab.get(f"{BOARD}/o-12").json().get("told", [])
+    statuses = lab.get(f"{BOARD}/o-{number}").json().get("told", [])
     lab.hint(PATIENT)
     assert statuses == LIFE, (
-        f"the first update for o-12 took 3 s, and the board received {listed(statuses)}, expected {listed(LIFE)}"
+        f"the first update for o-{number} took 3 s, and the board received {listed(statuses)}, "
+        f"expected {listed(LIFE)}"
     )
 
 
@@ -108,9 +110,9 @@ def test_shares_the_work(lab):
 
 @pytest.mark.points(2)
 @pytest.mark.hint(KEY)
-def test_after_a_restart(lab):
+def test_after_a_restart(lab, draw):
     """An order stays in its partition when orders restarts"""
-    names = [f"o-{n}" for n in range(10)] + ["web-a7", "GIFT", "café-1"]
+    names = [draw.id("o-") for _ in range(10)] + [f"web-{draw.word()}", draw.word().upper(), draw.id("café-")]
     for order in names:
         expect_stored(lab.put(f"{ORDERS}/{quote(order)}"))
     lab.stop("orders")
