@@ -8,7 +8,6 @@ import pytest
 ORDERS = "http://orders:8001/orders"
 PLACED, V2 = "com.example.order.placed", "com.example.order.placed.v2"
 LAST_YEAR = Counter(teapot=1, cup=1, kettle=1)
-BASKETS = (["teapot", "cup", "cup"], ["kettle"], ["cup", "teapot"] * 6)
 
 OLD_DATA = (
     f"Packing reads `order` and `item` from every `{PLACED}` event. Do not change what that type means: publish the "
@@ -42,9 +41,9 @@ MIXED = "Events of different orders can be interleaved. Remember every order you
 
 
 @pytest.mark.points(4)
-def test_old_readers(lab):
+def test_old_readers(lab, draw):
     """packing, which understands only the old events, packs every item"""
-    for items in BASKETS:
+    for items in baskets(draw):
         order = place(lab, items)
         lab.wait(lambda: len(packed(lab, order)) >= len(items), within=3)
         lab.sleep(0.3)
@@ -65,9 +64,9 @@ def test_old_readers(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(WHOLE)
-def test_new_readers(lab):
+def test_new_readers(lab, draw):
     """invoices, which understands only the new events, writes one invoice per order"""
-    for items in BASKETS:
+    for items in baskets(draw):
         order = place(lab, items)
         lab.wait(lambda: invoiced(lab, order), within=3)
         lab.sleep(0.3)
@@ -105,62 +104,80 @@ def test_new_readers(lab):
 
 
 @pytest.mark.points(4)
-def test_old_events(lab):
+def test_old_events(lab, draw):
     """sales counts last year's sales, and ignores what it does not know"""
     lab.wait(lambda: sold(lab) == LAST_YEAR, within=3)
     lab.hint(TYPE if stopped(lab, "sales") or sold(lab) else BOTH)
     expect_sold(lab, LAST_YEAR, "last year, a teapot, a cup and a kettle were sold, and two of them were shipped")
-    publish(lab, PLACED, {"order": "o-104", "item": "cup", "colour": "blue"})
+    field = draw.word()
+    publish(lab, PLACED, {"order": draw.id("o-"), "item": "cup", field: "blue"})
     lab.hint(FIELDS)
-    expect_sold(lab, LAST_YEAR + Counter(cup=1), "another old event sold a cup, and had the unknown field `colour`")
-    publish(lab, "com.example.shop.closed")
-    publish(lab, f"{PLACED}.v3", {"basket": {"cup": 2}})
-    publish(lab, f"{PLACED}.v20", {"order": "o-110", "item": "kettle", "items": ["kettle"]})
-    publish(lab, "com.example.bid.placed", {"order": "o-111", "item": "kettle"})
-    publish(lab, "com.example.bid.placed.v2", {"order": "o-112", "items": ["kettle"]})
-    publish(lab, "com.example.order.shipped.v2", {"order": "o-105", "items": ["cup"]})
+    expect_sold(lab, LAST_YEAR + Counter(cup=1), f"another old event sold a cup, and had the unknown field `{field}`")
+    subject, last = draw.word(), draw.id("o-")
+    publish(lab, f"com.example.shop.{draw.word()}")
+    publish(lab, f"{PLACED}.v{draw.integer(3, 9)}", {"basket": {"cup": 2}})
+    publish(lab, f"{PLACED}.v{draw.integer(20, 29)}", {"order": "o-110", "item": "kettle", "items": ["kettle"]})
+    publish(lab, f"com.example.{subject}.placed", {"order": "o-111", "item": "kettle"})
+    publish(lab, f"com.example.{subject}.placed.v2", {"order": "o-112", "items": ["kettle"]})
+    publish(lab, f"com.example.order.{draw.word()}.v2", {"order": last, "items": ["cup"]})
     publish(lab, "com.example.shop.notice", "Closed on Sunday")
-    publish(lab, PLACED, {"order": "o-105", "item": "cup"})
+    publish(lab, PLACED, {"order": last, "item": "cup"})
     lab.hint(TYPE)
     when = "seven events of unknown types arrived, one of them without data, and then an old event sold a cup"
     expect_sold(lab, LAST_YEAR + Counter(cup=2), when)
 
 
 @pytest.mark.points(4)
-def test_both_versions(lab):
+def test_both_versions(lab, draw):
     """sales counts each new order once, even when it rereads the whole topic"""
-    place(lab, ["teapot", "cup", "cup"])
-    place(lab, ["kettle"])
-    what = "one of each item was sold last year; then came an order for a teapot and two cups, and one for a kettle"
-    expect_once(lab, what)
+    once, twice, single = draw.shuffled([*draw.sample(LAST_YEAR, 2), draw.word()])
+    place(lab, [once, twice, twice])
+    place(lab, [single])
+    expected = LAST_YEAR + Counter([once, twice, twice, single])
+    what = (
+        f"a teapot, a cup and a kettle were sold last year; then came an order for a {once} and two {twice}s, and one "
+        f"for a {single}"
+    )
+    expect_once(lab, expected, twice, what)
     lab.crash("sales")
     lab.restart("sales")
     lab.wait_ready("sales")
-    expect_once(lab, f"{what}; then sales restarted and reread the topic")
+    expect_once(lab, expected, twice, f"{what}; then sales restarted and reread the topic")
     before = sold(lab)
-    lab.burst(ORDERS, times=6, method="POST", json={"items": ["teapot", "cup"]})
+    lab.burst(ORDERS, times=6, method="POST", json={"items": [once, twice]})
     lab.hint(MIXED)
-    when = f"sales had counted {counted(before)}; then six customers each ordered a teapot and a cup at once"
-    expect_sold(lab, before + Counter(teapot=6, cup=6), when)
+    when = f"sales had counted {counted(before)}; then six customers each ordered a {once} and a {twice} at once"
+    expect_sold(lab, before + Counter([once, twice] * 6), when)
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint(BOTH)
-def test_next_year(lab):
+def test_next_year(lab, draw):
     """sales counts orders that exist in only one version"""
-    publish(lab, V2, {"order": "o-901", "items": ["cup", "teapot", "cup"], "coupon": "SPRING"})
-    publish(lab, V2, {"order": "o-902", "items": ["cup"]})
-    publish(lab, V2, {"order": "o-903", "items": ["cup"]})
-    expected = LAST_YEAR + Counter(teapot=1, cup=4)
-    expect_sold(lab, expected, f"one of each item was sold last year, then a teapot and four cups, only as `{V2}`")
-    publish(lab, PLACED, {"order": "o-904", "item": "vase"})
+    cups = draw.integer(2, 9)
+    publish(lab, V2, {"order": draw.id("o-"), "items": draw.shuffled(["teapot"] + ["cup"] * cups), draw.word(): "yes"})
+    for _ in range(2):
+        publish(lab, V2, {"order": draw.id("o-"), "items": ["cup"]})
+    expected = LAST_YEAR + Counter(teapot=1, cup=cups + 2)
+    when = f"one of each item was sold last year, then a teapot and {cups + 2} cups, only as `{V2}`"
+    expect_sold(lab, expected, when)
+    twice, once = draw.word(), draw.word()
+    publish(lab, PLACED, {"order": draw.id("o-"), "item": twice})
+    expected += Counter([twice])
     lab.hint(f"{BOTH} Decide order by order: an old instance of orders may still be running beside a new one.")
-    expect_sold(lab, expected + Counter(vase=1), f"after some new events, a vase was sold only as `{PLACED}`")
-    for order, item in (("o-905", "vase"), ("o-905", "vase"), ("o-906", "tray"), ("o-905", "tray")):
+    expect_sold(lab, expected, f"after some new events, a {twice} was sold only as `{PLACED}`")
+    large, small = draw.id("o-"), draw.id("o-")
+    for order, item in ((large, twice), (large, twice), (small, once), (large, once)):
         publish(lab, PLACED, {"order": order, "item": item})
     lab.hint(f"{SEVERAL} {PIECE}")
-    when = f"then an order for two vases and a tray, and another for a tray, arrived only as `{PLACED}`"
-    expect_sold(lab, expected + Counter(vase=3, tray=2), f"sales had counted {counted(expected)} and a vase; {when}")
+    when = f"then an order for two {twice}s and a {once}, and another for a {once}, arrived only as `{PLACED}`"
+    expect_sold(lab, expected + Counter({twice: 2, once: 2}), f"sales had counted {counted(expected)}; {when}")
+
+
+def baskets(draw):
+    """An order with the same item twice, an order for a single item, and a long one."""
+    once, twice, single = draw.shuffled([*draw.sample(LAST_YEAR, 2), draw.word()])
+    return [once, twice, twice], [single], [twice, once] * draw.integer(6, 7)
 
 
 def place(lab, items):
@@ -206,8 +223,8 @@ def sold(lab):
     return Counter(response.json())
 
 
-def expect_once(lab, when):
-    expected = LAST_YEAR + Counter(teapot=1, cup=2, kettle=1)
+def expect_once(lab, expected, twice, when):
+    """`twice` is the item of which one order has two."""
     lab.wait(lambda: sold(lab) == expected, within=3)
     lab.sleep(0.3)
     found = sold(lab)
@@ -215,7 +232,7 @@ def expect_once(lab, when):
         lab.hint(OLD_FIRST if events(lab)[-1]["type"] == V2 else TWICE)
     else:
         missing = expected - found
-        lab.hint(PIECE if missing == Counter(cup=1) else SEVERAL if missing == Counter(cup=2) else BOTH)
+        lab.hint(PIECE if missing == {twice: 1} else SEVERAL if missing == {twice: 2} else BOTH)
     expect_sold(lab, expected, when)
 
 
