@@ -80,65 +80,73 @@ TEMPORARY = "Check the status of every response. Only the bank's 402 is final, s
 
 
 @pytest.mark.points(2)
-def test_good_day(lab):
+def test_good_day(lab, draw):
     """An order is accepted in time, charged once and shipped, even if the app resends it"""
-    accept(lab, "o-1")
-    accept(lab, "o-2", item="cup")
+    first, second, third, unknown = (draw.id("o-") for _ in range(4))
+    item, card = draw.word(), draw.word()
+    accept(lab, first)
+    accept(lab, second, item=item, card=card)
     lab.hint(REPEAT)
-    expect_accepted(place(lab, "o-2", item="cup"), "the app resent its request")
+    expect_accepted(place(lab, second, item=item, card=card), "the app resent its request")
     lab.sleep(SOON)
     lab.hint(OVERLAP if len(calls(lab)) > 3 else WORK)
     sent = {parcel["order"]: parcel["item"] for parcel in entries(lab, "warehouse", "shipped")}
-    assert sent == {"o-1": "teapot", "o-2": "cup"}, (
-        f"o-1 was a teapot and o-2 a cup; after {SOON} s the warehouse had shipped {sent or 'nothing'}, expected both"
+    assert sent == {first: "teapot", second: item}, (
+        f"{first} was a teapot and {second} a {item}; after {SOON} s the warehouse had shipped {sent or 'nothing'}, "
+        "expected both"
     )
     for order in sent:
         expect_paid_once(lab, order, "nothing failed")
         expect_state(lab, order, "shipped")
-    expect_resend_ignored(lab, "o-1", "shipped")
+    lab.hint("Store the card with the order, and send that card to the bank.")
+    charged = next(charge["card"] for charge in entries(lab, "bank", "charged") if charge["order"] == second)
+    assert charged == card, f"{second} was charged to the card `{charged}`, expected `{card}`"
+    expect_resend_ignored(lab, first, "shipped")
     lab.hint(REPEAT)
-    for response in lab.burst(f"{ORDERS}/o-3", times=3, method="PUT", json=TEAPOT, timeout=PATIENCE):
-        expect_accepted(response, "three copies of o-3 arrived at once")
+    for response in lab.burst(f"{ORDERS}/{third}", times=3, method="PUT", json=TEAPOT, timeout=PATIENCE):
+        expect_accepted(response, f"three copies of {third} arrived at once")
     lab.sleep(SOON)
-    for order in ("o-1", "o-3"):
+    for order in (first, third):
         expect_paid_once(lab, order, "the app resent an order")
     lab.hint("Validate the body with a Pydantic model before you store anything.")
     for body in ({"item": "teapot"}, {"card": "visa"}):
-        response = lab.put(f"{ORDERS}/o-99", json=body)
+        response = lab.put(f"{ORDERS}/{unknown}", json=body)
         assert response.status == 422, f"the app sent {json.dumps(body)} and got {response.summary}, expected 422"
     lab.hint(STATE)
-    unknown = lab.get(f"{ORDERS}/o-99")
-    assert unknown.status == 404, f"o-99 was never accepted, and GET got {unknown.summary}, expected 404"
+    response = lab.get(f"{ORDERS}/{unknown}")
+    assert response.status == 404, f"{unknown} was never accepted, and GET got {response.summary}, expected 404"
 
 
 @pytest.mark.points(2)
-def test_declined(lab):
+def test_declined(lab, draw):
     """An order with an expired card is declined, and nothing is shipped"""
-    accept(lab, "o-1", card="expired")
+    order = draw.id("o-")
+    accept(lab, order, card="expired")
     lab.sleep(30)
     lab.hint(UNPAID)
-    assert not parcels(lab), "the card of o-1 had expired, and the warehouse shipped a parcel, expected none"
+    assert not parcels(lab), f"the card of {order} had expired, and the warehouse shipped a parcel, expected none"
     times = [call.t for call in calls(lab)]
     count = len(times)
     lab.hint(WORK if count < 2 else OVERLAP if times[1] - times[0] < BANK_TAKES else FINAL)
-    assert 1 <= count <= 2, f"the card of o-1 had expired, and the bank got {count} calls in 30 s, expected 1 or 2"
-    expect_state(lab, "o-1", "declined")
-    expect_resend_ignored(lab, "o-1", "declined", card="expired")
+    assert 1 <= count <= 2, f"the card of {order} had expired; the bank got {count} calls in 30 s, expected 1 or 2"
+    expect_state(lab, order, "declined")
+    expect_resend_ignored(lab, order, "declined", card="expired")
     lab.restart("orders")
     lab.wait_ready("orders", within=60)
-    expect_state(lab, "o-1", "declined")
+    expect_state(lab, order, "declined")
 
 
 @pytest.mark.points(2)
-def test_lost_response(lab):
+def test_lost_response(lab, draw):
     """When the bank's responses are lost, the customer pays once and gets the parcel"""
+    order = draw.id("o-")
     with lab.fault("timeout", timeout=0, direction="downstream", to="bank"):
-        accept(lab, "o-1")
+        accept(lab, order)
         lab.sleep(SOON)
     story = f"the bank's responses were lost for {SOON} s"
     lab.hint(HANGS)
-    expect_shipped(lab, "o-1", story)
-    expect_paid_once(lab, "o-1", story)
+    expect_shipped(lab, order, story)
+    expect_paid_once(lab, order, story)
 
 
 @pytest.mark.points(2)
@@ -169,17 +177,19 @@ def test_outage(lab):
 
 
 @pytest.mark.points(2)
-def test_partner_errors(lab):
+def test_partner_errors(lab, draw):
     """Any error but a 402 is retried, and a paid order is shipped even after a crash"""
+    at_bank, at_warehouse = draw.choice([400, 401, 403, 404, 409, 422]), draw.choice([400, 402, 404, 409, 429])
     troubles = (
         ("the bank returned 429", "http_abort", {"httpStatus": 429, "to": "bank"}),
+        (f"the bank returned {at_bank}", "http_abort", {"httpStatus": at_bank, "to": "bank"}),
         ("the bank refused connections", "down", {"to": "bank"}),
-        ("the warehouse returned 429", "http_abort", {"httpStatus": 429, "to": "warehouse"}),
+        (f"the warehouse returned {at_warehouse}", "http_abort", {"httpStatus": at_warehouse, "to": "warehouse"}),
         ("the warehouse did not respond", "timeout", {"timeout": 0, "to": "warehouse"}),
         ("the warehouse returned 500 while orders crashed", "http_abort", {"httpStatus": 500, "to": "warehouse"}),
     )
     for number, (story, fault, parameters) in enumerate(troubles, start=1):
-        order, crashes = f"o-{number}", number == len(troubles)
+        order, crashes = draw.id("o-"), number == len(troubles)
         with lab.fault(fault, **parameters):
             accept(lab, order)
             lab.sleep(SOON)

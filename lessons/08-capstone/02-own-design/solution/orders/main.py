@@ -8,6 +8,7 @@ import asyncio
 import random
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from urllib.parse import quote
 
 import httpx2
 from fastapi import FastAPI, HTTPException
@@ -109,7 +110,7 @@ async def charge(order: Order) -> bool:
         f"{BANK}/charges",
         json={"order": order.id, "card": order.card},
         # The key stays the same across retries and restarts.
-        headers={"Idempotency-Key": order.id},
+        headers={"Idempotency-Key": escaped(order.id)},
     )
     if response.status_code == 402:
         return False
@@ -119,9 +120,14 @@ async def charge(order: Order) -> bool:
 
 async def ship(order: Order) -> None:
     response = await client.put(
-        f"{WAREHOUSE}/parcels/{order.id}", json={"item": order.item}
+        f"{WAREHOUSE}/parcels/{escaped(order.id)}", json={"item": order.item}
     )
     response.raise_for_status()
+
+
+def escaped(order_id: str) -> str:
+    """The app chooses the ID, so make it safe for a header or a path."""
+    return quote(order_id, safe="")
 
 
 def insert(order: Order) -> bool:
