@@ -7,8 +7,6 @@ import pytest
 SHOP = "http://orders:8080"
 TEAPOT = f"{SHOP}/orders/b-1"
 MUNICH = f"{SHOP}/delivery/80331"
-# From the shop to Munich
-ZONES = 8
 HOUR = 3600
 
 COLD = 0.2
@@ -51,12 +49,12 @@ TOO_LARGE = (
 
 @pytest.mark.points(1)
 @pytest.mark.hint(SAME)
-def test_still_works(lab):
+def test_still_works(lab, draw):
     """Orders and prices work as before"""
     order(lab)
-    for postcode, zones in ((0, 2), (115, 2), (116, 1), (10115, 1), (20114, 1), (20115, 2), (80331, ZONES), (99999, 9)):
+    for postcode in (115, 116, 10115, 20114, 20115, *draw.integers(0, 99_999, count=3)):
         response = lab.get(f"{SHOP}/delivery/{postcode}")
-        expected = {"postcode": postcode, "cents": 150 * zones}
+        expected = {"postcode": postcode, "cents": 150 * zones_to(postcode)}
         assert read(response) == expected, f"GET /delivery/{postcode} got {response.summary}, expected {json.dumps(expected)}"
     for method, path, body, status in (
         ("GET", "/delivery/100000", None, 422),
@@ -68,7 +66,7 @@ def test_still_works(lab):
         ("PUT", "/delivery", {"price": 200}, 422),
         ("PUT", "/orders/b-1", {"item": 3}, 422),
         ("PUT", "/orders/b-1", {"name": "cup"}, 422),
-        ("GET", "/orders/b-99", None, 404),
+        ("GET", draw.id("/orders/b-"), None, 404),
     ):
         response = lab.request(method, SHOP + path, json=body)
         sent = f" with {json.dumps(body)}" if body else ""
@@ -76,20 +74,21 @@ def test_still_works(lab):
     # Two environments see this order before it exists, and before and after it changes.
     url = f"{SHOP}/orders/b-2"
     lab.burst(url, times=2)
-    for item in ("", " Große Tasse"):
+    for item in ("", f" Große Tasse {draw.name()}"):
         expected = {"id": "b-2", "item": item}
         for response in (succeed(lab, "PUT", url, {"item": item}), *lab.burst(url, times=2)):
             assert read(response) == expected, (
                 f"b-2 was stored with the item {item!r}, and {response.method} /orders/b-2 got {response.summary}, "
                 f"expected {json.dumps(expected, ensure_ascii=False)}"
             )
-    set_price(lab, 12_175)
+    cents = draw.integer(10_000, 20_000)
+    set_price(lab, cents)
     lab.sleep(HOUR)
     response = lab.get(TEAPOT)
     assert read(response) == {"id": "b-1", "item": "teapot"}, (
         f"a teapot was ordered an hour ago, and GET /orders/b-1 got {response.summary}, expected 200 with the order"
     )
-    expect_price(lab.get(MUNICH), 12_175, "an hour ago")
+    expect_price(lab.get(MUNICH), cents, "an hour ago")
 
 
 @pytest.mark.points(2)
@@ -156,23 +155,24 @@ def test_warm_requests(lab):
 
 
 @pytest.mark.points(3)
-def test_new_price(lab):
+def test_new_price(lab, draw):
     """A new price applies everywhere within a minute"""
-    lab.burst(MUNICH, times=2)
-    set_price(lab, 200)
+    url, cents = f"{SHOP}/delivery/{draw.integer(20_115, 99_999)}", draw.integer(151, 999)
+    lab.burst(url, times=2)
+    set_price(lab, cents)
     # Steady traffic must not keep a cached price alive.
     for _ in range(4):
         lab.sleep(14)
-        lab.burst(MUNICH, times=2)
+        lab.burst(url, times=2)
     lab.sleep(5)
     lab.hint(FRESH)
-    for response in lab.burst(MUNICH, times=2):
-        expect_price(response, 200, "a minute ago")
+    for response in lab.burst(url, times=2):
+        expect_price(response, cents, "a minute ago")
     # Nor can a frozen environment refresh it in the background.
     set_price(lab, 0)
     lab.sleep(61)
     lab.hint(FRESH)
-    for response in lab.burst(MUNICH, times=2):
+    for response in lab.burst(url, times=2):
         expect_price(response, 0, "a minute ago")
 
 
@@ -242,10 +242,16 @@ def expect_error(lab, method, url, body, when):
 
 
 def expect_price(response, cents, when):
-    assert read(response).get("cents") == cents * ZONES, (
-        f"the price per zone changed to {cents} cents {when}, and GET /delivery/80331 got {response.summary}, "
-        f"expected {cents * ZONES} cents for {ZONES} zones"
+    postcode = int(response.url.rsplit("/", 1)[1])
+    zones = zones_to(postcode)
+    assert read(response).get("cents") == cents * zones, (
+        f"the price per zone changed to {cents} cents {when}, and GET /delivery/{postcode} got {response.summary}, "
+        f"expected {cents * zones} cents for {zones} zones"
     )
+
+
+def zones_to(postcode):
+    return 1 + abs(postcode - 10115) // 10_000
 
 
 def expect_fast_start(lab, method, url, body):
