@@ -83,11 +83,12 @@ KEEP = (
 
 
 @pytest.mark.points(1)
-def test_one_order(lab):
+def test_one_order(lab, draw):
     """The warehouse packs each order as it was placed"""
     responses = []
     odd = ' Tea & "cake", 100% ☕' + ", and more" * 30
-    for item, extra in (("cup", {}), ("Milchkännchen XL", {}), ("cup", {}), (odd, {"id": "my own"}), ("0", {"gift": 1})):
+    usual, jug = draw.word(), f"Milchkännchen {draw.name()}"
+    for item, extra in ((usual, {}), (jug, {}), (usual, {}), (odd, {"id": draw.id()}), ("0", {draw.word(): 1})):
         responses.append(response := lab.post(ORDERS, json={"item": item, **extra}))
         expect_accepted(lab, [response], f"a customer ordered a {item}")
         lab.hint(ONCE)
@@ -158,11 +159,12 @@ def test_clerks(lab):
 
 
 @pytest.mark.points(2)
-def test_bad_orders(lab):
+def test_bad_orders(lab, draw):
     """An invalid order is rejected before it is queued"""
     lab.hint(VALIDATE)
-    extra = [(json.dumps(body), f"the body {json.dumps(body)}") for body in (["item"], "item", {"item": ["cup"]}, {"item": True})]
-    for body, description in [*lab.bad_inputs(CUP), *extra]:
+    mistyped = [{"item": item} for item in ([draw.word()], True, draw.integer(2, 999))]
+    extra = [(json.dumps(body), f"the body {json.dumps(body)}") for body in (["item"], "item", *mistyped)]
+    for body, description in [*lab.bad_inputs({"item": draw.word()}), *extra]:
         response = lab.post(ORDERS, body=body, headers={"Content-Type": "application/json"})
         expect_refusal(response, 422, f"POST /orders with {description}")
     lab.sleep(PROMISE)
