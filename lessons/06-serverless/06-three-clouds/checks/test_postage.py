@@ -5,6 +5,8 @@ import json
 import pytest
 
 POSTAGE = {"AWS": "http://aws:8080/postage", "Google": "http://google:8080/postage", "Azure": "http://azure/postage"}
+RATES = {"AT": 3, "CH": 5, "DE": 2}
+KILOGRAMS = {"cup": 1, "teapot": 2, "samovar": 6}
 TEN_KG = ["samovar", "teapot", "teapot"]
 
 FAILED = (
@@ -44,10 +46,13 @@ FRANCE = "Add France to `RATES` in postage.py, at 4 euros per kilogram."
 
 
 @pytest.mark.points(3)
-def test_prices(lab):
+def test_prices(lab, draw):
     """All three clouds calculate the right price"""
+    kilograms = draw.integer(3, 9)
+    repeated = quote(draw, draw.integer(1, 4))
+    parcels = (("CH", pack(draw, kilograms), 5 * kilograms), repeated, ("AT", TEN_KG, 30), ("DE", [], 0), repeated)
     for cloud in POSTAGE:
-        for country, items, euros in (("CH", ["samovar", "teapot"], 40), ("DE", ["cup"], 2), ("AT", TEN_KG, 30), ("DE", [], 0), ("DE", ["cup"], 2)):
+        for country, items, euros in parcels:
             start = lab.now
             expect_price(lab, cloud, country, items, euros, REQUEST)
             weighed = {call.path for call in lab.events("http.request", to="shop", since=start)}
@@ -59,14 +64,15 @@ def test_prices(lab):
 
 
 @pytest.mark.points(3)
-def test_refusals(lab):
+def test_refusals(lab, draw):
     """All three clouds refuse the same parcels, and say why"""
+    unknown, heavy = draw.word()[:2].upper(), draw.integer(1, 7)
     for status, country, items, reason in (
-        (404, "US", ["cup"], "US"),
+        (404, unknown, ["cup"], unknown),
         (404, "US", [], "US"),
         (404, "de", ["samovar", "samovar", "piano"], "de"),
         (422, "DE", [*TEN_KG, "cup"], "11"),
-        (422, "CH", ["samovar", "samovar", "samovar", "cup"], "19"),
+        (422, "CH", ["samovar", "samovar", *pack(draw, heavy)], str(12 + heavy)),
     ):
         answers = {}
         for cloud in POSTAGE:
@@ -84,7 +90,7 @@ def test_refusals(lab):
 
 
 @pytest.mark.points(4)
-def test_three_customers(lab):
+def test_three_customers(lab, draw):
     """Three simultaneous customers each get the price of their own parcel"""
     # The second time, the instances are warm.
     for cloud in [*POSTAGE, *POSTAGE]:
@@ -98,13 +104,24 @@ def test_three_customers(lab):
             assert status == "200" and read(text).get("euros") == euros, (
                 f"{when}, and {name.strip(':')} got {f'{status} {text[:120]}'.strip()}, expected 200 with {{\"euros\": {euros}}}"
             )
+    parcels = [quote(draw, kilograms) for kilograms in draw.sample(range(2, 11), 3)]
+    for cloud, url in POSTAGE.items():
+        responses = lab.at_once(*(("POST", f"{url}?to={country}", {"items": items}) for country, items, _ in parcels))
+        for response, (country, items, euros) in zip(responses, parcels, strict=True):
+            lab.hint(hint_for(response.status, response.text, GLOBAL))
+            assert response.status == 200 and read(response.text) == {"euros": euros}, (
+                f"{asked(cloud, country, items)} at the same time as two other parcels, and returned {response.summary}, "
+                f'expected 200 with {{"euros": {euros}}}'
+            )
 
 
 @pytest.mark.points(3)
-def test_france(lab):
+def test_france(lab, draw):
     """All three clouds ship to France"""
+    kilograms = draw.integer(1, 9)
+    light = pack(draw, kilograms)
     for cloud in POSTAGE:
-        for items, euros in ((["teapot"], 8), (TEN_KG, 40)):
+        for items, euros in ((light, 4 * kilograms), (TEN_KG, 40)):
             expect_price(lab, cloud, "FR", items, euros, FRANCE if cloud == "AWS" else COPIES)
         response = ask(lab, cloud, "FR", [*TEN_KG, "cup"])
         lab.hint(hint_for(response.status, response.text, RULES))
@@ -141,6 +158,21 @@ def test_no_guessing(lab):
                 assert response.status >= 400, f"{asked(cloud, 'DE', ['cup'])}, and returned {response.summary}, expected an error status"
         lab.assert_no_leak("urlopen error", "HTTP Error ", "Errno", "Expecting value")
         expect_price(lab, cloud, "DE", ["teapot"], 4, GLOBAL, " after the shop had recovered")
+
+
+def pack(draw, kilograms):
+    """Returns drawn items that weigh this much together."""
+    items = []
+    while kilograms:
+        items.append(draw.choice(item for item, weight in KILOGRAMS.items() if weight <= kilograms))
+        kilograms -= KILOGRAMS[items[-1]]
+    return items
+
+
+def quote(draw, kilograms):
+    """Returns a drawn country, items of this weight, and their price."""
+    country = draw.choice(RATES)
+    return country, pack(draw, kilograms), RATES[country] * kilograms
 
 
 def ask(lab, cloud, country, items):

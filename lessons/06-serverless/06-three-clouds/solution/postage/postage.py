@@ -22,5 +22,5 @@ def respond(country: str, items: list[str]) -> tuple[int, dict]:
 
 def weigh(item: str) -> int:
     """Ask the shop how many kilograms an item weighs."""
-    with urlopen(f"{SHOP}/products/{item}") as response:
+    with urlopen(f"{SHOP}/products/{item}", timeout=5) as response:
         return json.load(response)["kilograms"]

@@ -36,5 +36,5 @@ def handler(event: dict, context: object) -> dict:
 
 def weigh(item: str) -> int:
     """Ask the shop how many kilograms an item weighs."""
-    with urlopen(f"{SHOP}/products/{item}") as response:
+    with urlopen(f"{SHOP}/products/{item}", timeout=5) as response:
         return json.load(response)["kilograms"]
