@@ -1,7 +1,6 @@
 """What orders computes and predicts for customers whom it has never seen."""
 
 from datetime import UTC, datetime, timedelta, timezone
-from random import Random
 
 import pytest
 
@@ -25,10 +24,10 @@ SHARE = "Import `compute_features` from features.py and call it, so that trainin
 
 @pytest.mark.points(4)
 @pytest.mark.hint(SHARE)
-def test_features(lab):
+def test_features(lab, draw):
     """The service computes its features with the training pipeline's function"""
-    expect_no_memory(lab)
-    for customer in customers(lab):
+    expect_no_memory(lab, draw)
+    for customer in customers(lab, draw):
         expect_features(lab, customer, "", own_hint=True)
     limits = [("order", -90), ("complaint", -90), ("visit", -7)]
     cases = {
@@ -55,16 +54,17 @@ def test_features(lab):
     "The model's accuracy in training was 84%. If the features are right, look at how you use them: "
     "the model identifies its inputs and outputs by position only."
 )
-def test_right(lab):
+def test_right(lab, draw):
     """The predictions are as accurate as they were in training"""
-    response = lab.post(f"{SHOP}/trials", json={"seed": 100 + lab.seed, "customers": 100})
+    # Among any 100 customers, the accuracy can fall below 80% by chance. In these two trials, it does not.
+    response = lab.post(f"{SHOP}/trials", json={"seed": draw.choice((101, 102)), "customers": 100})
     assert response.ok, f"the shop's trial with 100 customers got {response.summary}, expected 200"
     right = response.json()["right"]
     assert int(right.rstrip("%")) >= 80, (
         f"{right} of the predictions for 100 customers came true, expected at least 80%"
     )
     unusual = [history([]), history([("order", -200)]), busy_customer()]
-    for customer in customers(lab, count=24) + unusual:
+    for customer in customers(lab, draw, count=24) + unusual:
         expect_inference(lab, customer)
 
 
@@ -73,14 +73,14 @@ def test_right(lab):
     "Two events with the same `id` are the same event, however far apart they arrive. Compare only the `id`, "
     "and do so for orders, visits and complaints alike."
 )
-def test_repeated(lab):
+def test_repeated(lab, draw):
     """An event that arrives several times counts once"""
-    for number, customer in enumerate(customers(lab)):
+    for number, customer in enumerate(customers(lab, draw)):
         times = 2 + number % 2
         expect_features(lab, customer | {"events": customer["events"] * times}, f", each sent {times} times")
     busy = busy_customer()
     expect_features(lab, busy | {"events": busy["events"] * 2}, ", each sent twice")
-    uneven = history([("order", -5), ("visit", -3), ("order", -1)])
+    uneven = history([("order", -5), ("visit", -30), ("order", -1.5), ("visit", -0.5)])
     expect_features(lab, uneven | {"events": uneven["events"] + uneven["events"][:1]}, ", one order sent twice")
     expect_training(lab, "test_repeated")
     lab.hint("Two different events can have the same type, time and amount. Only the `id` tells them apart.")
@@ -107,29 +107,32 @@ def test_repeated(lab):
 
 @pytest.mark.points(3)
 @pytest.mark.hint("The last event in the list is only the last to arrive. Compare the events' `at` to find the latest.")
-def test_late(lab):
+def test_late(lab, draw):
     """The order in which events arrive makes no difference"""
-    for customer in customers(lab):
-        expect_features(lab, shuffled(lab, customer), ", out of order")
+    for customer in customers(lab, draw, count=7):
+        expect_features(lab, shuffled(draw, customer), ", out of order")
+    expect_features(lab, history([("order", -1.5), ("visit", -0.5), ("order", -5), ("visit", -30)]), ", out of order")
 
 
 @pytest.mark.points(4)
 @pytest.mark.hint(
     "Ignore every event after `at`, whatever its type and wherever it is in the list, in all five features."
 )
-def test_future(lab):
+def test_future(lab, draw):
     """Features for a point in the past ignore everything that happened later"""
-    for customer in customers(lab):
+    for customer in customers(lab, draw):
         # A service that caches by event would reuse this result.
         lab.post(PREDICT, json={"at": customer["at"], "events": customer["events"]})
-        earlier = customer | {"at": (moment(customer) - timedelta(days=30)).isoformat()}
+        earlier = customer | {"at": (moment(customer) - timedelta(days=draw.integer(20, 40))).isoformat()}
         expect_features(lab, earlier, ", some of them after `at`")
-        expect_features(lab, shuffled(lab, earlier), ", out of order, and some of them after `at`")
+        expect_features(lab, shuffled(draw, earlier), ", out of order, and some of them after `at`")
     expect_features(lab, history([(kind, 3) for kind in KINDS]), ", all of them after `at`")
+    mixed = history([("order", -1.5), ("visit", -0.5), ("order", 2), ("order", -5), ("visit", -30), ("visit", 1)])
+    expect_features(lab, mixed, ", out of order, and some of them after `at`")
     expect_training(lab, "test_future")
     lab.hint("Compare whole `datetime` values, not their dates or their text. One second after `at` is the future.")
     close = [(kind, day) for kind in KINDS for day in (SECOND, -SECOND)]
-    for hours in (0, 5, -5):
+    for hours in (0, draw.integer(1, 12), draw.integer(-11, -1)):
         expect_features(lab, history(close, hours), f", each a second before or after `at`, in UTC{hours:+}")
     abroad = history(close) | {"at": NOW.astimezone(timezone(timedelta(hours=9))).isoformat()}
     expect_features(lab, abroad, ", each a second before or after an `at` in UTC+9")
@@ -141,8 +144,8 @@ def test_future(lab):
     expect_features(lab, history([(kind, 0) for kind in KINDS]), ", all of them exactly at `at`")
 
 
-def customers(lab, count=8):
-    response = lab.get(f"{SHOP}/customers?seed={1000 + lab.seed}&count={count}")
+def customers(lab, draw, count=8):
+    response = lab.get(f"{SHOP}/customers?seed={draw.id()}&count={count}")
     assert response.ok, f"the shop's GET /customers got {response.summary}, expected 200"
     return response.json()
 
@@ -164,13 +167,13 @@ def busy_customer():
     return history([(KINDS[number % 3], -number / 50) for number in range(1, 301)])
 
 
-def shuffled(lab, customer):
-    return customer | {"events": Random(lab.seed).sample(customer["events"], len(customer["events"]))}
+def shuffled(draw, customer):
+    return customer | {"events": draw.shuffled(customer["events"])}
 
 
-def expect_no_memory(lab):
+def expect_no_memory(lab, draw):
     """The same events give the same features, whichever requests came in between."""
-    [customer, other, *_] = [{"at": customer["at"], "events": customer["events"]} for customer in customers(lab)]
+    customer, other = [{"at": found["at"], "events": found["events"]} for found in customers(lab, draw, count=2)]
     first, _, again = [lab.post(PREDICT, json=body) for body in (customer, other, customer)]
     before, after = [response.json().get("features") if response.ok else response.status for response in (first, again)]
     if before != after:
