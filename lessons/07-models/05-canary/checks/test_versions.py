@@ -8,6 +8,7 @@ from zlib import crc32
 import pytest
 
 URL = "http://orders:8001"
+MODELS = "http://models:8002"
 FEATURES = ("distance_km", "items", "hour", "weekday", "rain")
 # Orders, and the minutes that version 1 and version 2 predict for them.
 TOWN = [((9, 6, 17, 0, 0), (75, 41)), ((8, 2, 8, 1, 1), (59, 38))]
@@ -46,9 +47,9 @@ def test_promise(lab):
     "Call the other version for every order, in the background, and pass its prediction to `comparison.note`, "
     "with the ID of that order and the number of that version."
 )
-def test_both_versions(lab):
+def test_both_versions(lab, draw):
     """The comparison records what each version predicted for each order, and nothing else"""
-    expect_compared(lab, "the rollout was at 0%")
+    expect_compared(lab, "the rollout was at 0%", [(area, drawn_order(lab, draw)) for area, _ in ORDERS])
     lab.hint("The shadow is the version that the customer does *not* see. Behind version 2, the shadow is version 1.")
     for percent in (100, 50):
         set_rollout(lab, percent)
@@ -128,7 +129,7 @@ def test_unnoticed(lab):
 
 @pytest.mark.points(5)
 @pytest.mark.hint(BUCKET)
-def test_same_version(lab):
+def test_same_version(lab, draw):
     """The right share of customers is served by version 2, and the routing is sticky"""
     customers = ["Łucja", *(f"c-{number}" for number in range(59))]
     first = versions_at(lab, 50, customers)
@@ -174,35 +175,40 @@ def test_same_version(lab):
         lab.hint(hint)
         message = failed.get(f"TestRouting::{name}", "")
         assert "`choose_version` gave" not in message, message
+    lab.hint(BUCKET)
+    expect_strangers_split(lab, draw)
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint(
     "Version 2 has never seen a village. If `order.area` is a village, use version 1, whatever the percentage."
 )
-def test_villages(lab):
+def test_villages(lab, draw):
     """Villages stay on version 1, even when everybody in town is on version 2"""
     when = "the rollout was at 100%"
     set_rollout(lab, 100)
     for number in range(4):
+        customer = draw.name()
         # The same customer orders for both areas, starting with each in turn.
         for area, known in (ORDERS * 2)[number : number + 2]:
-            expect_version(lab, 2 if area == "town" else 1, f"c-{number}", area, known, when)
+            expect_version(lab, 2 if area == "town" else 1, customer, area, known, when)
     expect_version(lab, 1, "c-4", "village", TOWN[0], f"{when}, the village was only 9 km away")
     expect_no_stand_in(lab, "village", VILLAGE[0], when)
-    set_rollout(lab, 80)
+    percent = draw.integer(70, 99)
+    set_rollout(lab, percent)
     for number in range(5):
-        expect_version(lab, 1, f"c-{number}", "village", VILLAGE[number % 2], "the rollout was at 80%")
+        expect_version(lab, 1, draw.name(), "village", VILLAGE[number % 2], f"the rollout was at {percent}%")
 
 
 @pytest.mark.points(3)
 @pytest.mark.hint("Read `rollout.percent` for every order. Do not remember which version a customer had.")
-def test_way_back(lab):
+def test_way_back(lab, draw):
     """One request rolls version 2 out to everybody in town, or back, from the next order on"""
+    customers = [draw.name() for _ in range(4)]
     for percent, version in ((100, 2), (0, 1), (100, 2)):
         set_rollout(lab, percent)
-        for number in range(4):
-            expect_version(lab, version, f"c-{number}", "town", TOWN[0], f"the rollout had just been set to {percent}%")
+        for customer in customers:
+            expect_version(lab, version, customer, "town", TOWN[0], f"the rollout had just been set to {percent}%")
     lab.hint("Buckets run from 0 to 99. With `bucket < rollout.percent`, 0% means nobody and 100% means everybody.")
     for percent, version in ((100, 2), (0, 1)):
         set_rollout(lab, percent)
@@ -222,6 +228,15 @@ def customers_at_the_edges():
         next(f"c-{number}" for number in count() if one(f"c-{number}".encode()) % buckets == bucket)
         for one, buckets, bucket in edges
     ]
+
+
+def drawn_order(lab, draw):
+    """Returns the features of an order, and what the two versions predict for them, like an entry of TOWN."""
+    row = (draw.integer(10, 200) / 10, draw.integer(1, 8), draw.integer(8, 20), draw.integer(0, 6), draw.integer(0, 1))
+    responses = [lab.post(f"{MODELS}/versions/{version}/predict", json=list(row)) for version in (1, 2)]
+    for response in responses:
+        assert response.ok, f"asking models for a prediction got {response.summary}, expected 200. Undo your changes to it"
+    return row, tuple(response.json()["minutes"] for response in responses)
 
 
 def link_to(version):
@@ -272,13 +287,13 @@ def errors_of(lab, order_ids):
     return {one: {key: value for key, value in groups.get(one, {}).items() if key != "orders"} for one in order_ids}
 
 
-def expect_compared(lab, when):
+def expect_compared(lab, when, orders=ORDERS):
     """Places four orders in quick succession, and expects the comparison to know both predictions for each."""
     start = lab.now
-    ids = [place(lab, f"c-{number}", *order, when).json()["order_id"] for number, order in enumerate(ORDERS)]
+    ids = [place(lab, f"c-{number}", *order, when).json()["order_id"] for number, order in enumerate(orders)]
     lab.sleep(3)
     recorded = errors_of(lab, ids)
-    for order_id, (area, (_, minutes)) in zip(ids, ORDERS, strict=True):
+    for order_id, (area, (_, minutes)) in zip(ids, orders, strict=True):
         expected = {"version 1": minutes[0], "version 2": minutes[1]}
         assert recorded[order_id] == expected, (
             f"{when}, and for {order_id} {WHERE[area]} the comparison recorded {recorded[order_id]}, "
@@ -370,6 +385,15 @@ def versions_at(lab, percent, customers, known=TOWN[0]):
         )
         found[customer] = known[1].index(minutes) + 1
     return found
+
+
+def expect_strangers_split(lab, draw):
+    """Drawn names say too little about the exact share, but a fair hash puts all 25 on one side once in 16 million."""
+    first = versions_at(lab, 50, [draw.name() for _ in range(25)])
+    old, new = [[customer for customer in first if first[customer] == version] for version in (1, 2)]
+    assert old and new, f"at 50%, version 2 served {len(new)} of 25 new customers, expected about half"
+    for percent, customers in ((draw.integer(51, 99), new[:3]), (draw.integer(1, 49), old[:3])):
+        expect_unchanged(first, versions_at(lab, percent, customers), f"after the rollout was set to {percent}%")
 
 
 def expect_unchanged(before, after, when):

@@ -12,7 +12,11 @@ import httpx2
 from fastapi import BackgroundTasks, FastAPI
 from pydantic import BaseModel, Field
 
-models = httpx2.AsyncClient(base_url=os.environ["MODELS_URL"])
+models = httpx2.AsyncClient(
+    base_url=os.environ["MODELS_URL"],
+    # Shadows that hang would fill a limited pool, and customers would wait.
+    limits=httpx2.Limits(max_connections=None),
+)
 
 
 @asynccontextmanager
