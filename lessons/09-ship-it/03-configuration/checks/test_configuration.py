@@ -17,20 +17,21 @@ FROM_SECRET = "Orders must get its key from the entry `key` of the Secret `payme
 
 @pytest.mark.points(3)
 @pytest.mark.hint(FROM_CONFIG_MAP)
-def test_settings(lab):
+def test_settings(lab, draw):
     """After a restart, orders uses the settings in the ConfigMap"""
     wait_for_shop(lab)
     lab.hint("Keep the values as they were: `CURRENCY: EUR` and `DELIVERY: \"5\"`.")
     expect_bill(lab, 50, "EUR", "nothing had been changed")
-    change(lab, "ConfigMap", "orders", {"CURRENCY": "CHF", "DELIVERY": "9"})
+    currency, delivery = draw.choice(("CHF", "CZK", "DKK", "GBP", "NOK", "PLN", "SEK", "USD")), draw.integer(6, 99)
+    change(lab, "ConfigMap", "orders", {"CURRENCY": currency, "DELIVERY": str(delivery)})
     restart(lab)
     lab.hint(FROM_CONFIG_MAP)
-    expect_bill(lab, 54, "CHF", "the ConfigMap said CHF and 9, and the pods had been replaced")
+    expect_bill(lab, 45 + delivery, currency, f"the ConfigMap said {currency} and {delivery}, and the pods had been replaced")
 
 
 @pytest.mark.points(4)
 @pytest.mark.hint(FROM_SECRET)
-def test_secret(lab):
+def test_secret(lab, draw):
     """The key comes from the Secret, and appears nowhere else"""
     wait_for_shop(lab)
     lab.hint("Keep the key only in the Secret. Many more people may read Deployments and ConfigMaps.")
@@ -39,7 +40,7 @@ def test_secret(lab):
         exposed = FIRST_KEY in shown or encoded(FIRST_KEY) in shown
         assert not exposed, f"`kubectl get {kind} -o json` shows the key, expected it only in the Secret"
 
-    key = f"pay-next-{lab.seed}c07d3"
+    key = new_key(draw)
     dashboard(lab, "PUT", key)
     change(lab, "Secret", "payments", {"key": encoded(key)})
     restart(lab)
@@ -55,12 +56,12 @@ def test_secret(lab):
 
 
 @pytest.mark.points(5)
-def test_rotation(lab):
+def test_rotation(lab, draw):
     """Every rotation reaches the running pods within two minutes, and no order fails"""
     wait_for_shop(lab)
     start, old = lab.now, FIRST_KEY
     for number, ending in ((1, ""), (2, "\n")):
-        key = f"pay-{number}-{lab.seed}e52a{number}"
+        key = new_key(draw)
         dashboard(lab, "PUT", key)
         change(lab, "Secret", "payments", {"key": encoded(key + ending)})
         meanwhile = lab.load(ORDERS, method="POST", every=4, for_=120)
@@ -77,6 +78,10 @@ def test_rotation(lab):
     lab.hint("The pods must pick up the key while they run. Read the mounted file for every charge.")
     exits = lab.events("process.exit", process="orders", since=start)
     assert not exits, f"during the rotations, a container of orders ended {len(exits)} times, expected no restart"
+
+
+def new_key(draw):
+    return draw.id(f"pay-{draw.word()}-")
 
 
 def why_stale(lab):
