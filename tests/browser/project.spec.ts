@@ -15,7 +15,7 @@ const origin = (page: Page) => page.getByRole('region', { name: 'Your project’
 async function pasteFolder(page: Page, folder: string): Promise<void> {
   for (const file of fs.globSync([`${folder}/**/*.*`, `${folder}/.github/**/*.yml`])) {
     const name = path.relative(folder, file).replaceAll(path.sep, '/')
-    if (/^(k8s|\.github)\//.test(name)) {
+    if (/^(k8s|\.github|services\/(migrations|tests))\/|alembic\.ini$/.test(name)) {
       await page.keyboard.press('Alt+n')
       await page.getByRole('dialog').getByRole('textbox').fill(name)
       await page.keyboard.press('Enter')
@@ -92,7 +92,7 @@ test('[D18] the last milestone is downloaded as a repository in which its workfl
       .match(/^ {2}n\d+[[(].*/gm)!
       .map((node) => /"(.*)"/.exec(node)![1])
       .sort(),
-  ).toEqual(['api', 'catalogue', 'client', 'delivery', 'kafka', 'mail', 'payments', 'sales', 'tracing'])
+  ).toEqual(['api', 'catalogue', 'client', 'delivery', 'kafka', 'mail', 'migrate-0001', 'payments', 'sales', 'tracing'])
   expect(diagram).toMatch(/-->\|"POST \/emails/)
 
   const commands = [...read('.github/workflows/ci.yml').matchAll(/run: npx faultline (.*)/g)].map(([, words]) => words!)
