@@ -21,6 +21,7 @@ import { giveVolumes } from './volumes.ts'
 import type { ProcessState, State } from './state.ts'
 import type { EventOf } from '../contract/events.ts'
 import { giveSwitchPlan } from './faults/thread-switches.ts'
+import { rethrowMachineFailure } from '../contract/machine-failure.ts'
 
 /** Compose's grace period between SIGTERM and SIGKILL. */
 const STOP_GRACE = 10_000
@@ -117,6 +118,7 @@ function make(k: Kernel, p: number, stream: string): void | Promise<void> {
     k.handles[p] = handle
   }
   const failed = (error: unknown): void => {
+    rethrowMachineFailure(error)
     process.phase = 'running'
     exit(k, p, 125, 'error', `it could not be created: ${String(error)}`)
   }

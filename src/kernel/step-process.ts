@@ -22,6 +22,7 @@ import type { ProcessState } from './state.ts'
 import { warnLoopbackOnly } from './loopback-only.ts'
 import { write } from './output-rate-limit.ts'
 import { onSwitched } from './faults/thread-switches.ts'
+import { rethrowMachineFailure } from '../contract/machine-failure.ts'
 
 /** Runs a process: passes all inputs of this instant in one call, then applies its outputs in order (SPEC T1). */
 export function stepProcess(k: Kernel, p: number): void | Promise<void> {
@@ -44,6 +45,7 @@ export function stepProcess(k: Kernel, p: number): void | Promise<void> {
     if (process.phase === 'running' && process.generation === generation && !k.state.ended) settle(k, p, result)
   }
   const threw = (error: unknown): void => {
+    rethrowMachineFailure(error)
     if (process.phase === 'running' && !k.state.ended)
       exit(k, p, 1, 'error', `the interpreter failed: ${String(error)}`)
   }

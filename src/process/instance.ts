@@ -1,14 +1,25 @@
 import { FileGuard } from './file-guard.ts'
 import { watchLocks, type LockHook } from './fork/record-locks.ts'
 import { Heap } from './memory-limit.ts'
-import type { Archive, EmscriptenModule, Pyodide, SandboxImage } from './image.ts'
-import { FAULTLINE_ZIP, NATIVE_ROOT, LAZY_ARCHIVES, rareZip, SITE_ZIP, STDLIB_ZIP } from './image.ts'
+import {
+  FAULTLINE_ZIP,
+  NATIVE_ROOT,
+  LAZY_ARCHIVES,
+  rareZip,
+  SITE_ZIP,
+  STDLIB_ZIP,
+  type Archive,
+  type EmscriptenModule,
+  type Pyodide,
+  type SandboxImage,
+} from './image.ts'
 import { ProxyIndex } from './js-proxy-table.ts'
 import { Linker } from './linker.ts'
 import type { MemoryImage } from './memory-image.ts'
 import { PythonStack } from './python-stack.ts'
 import { RandomDevice } from './random-device.ts'
 import { restoreSnapshot } from './restore-snapshot.ts'
+import { outOfMemory } from '../contract/machine-failure.ts'
 
 /**
  * One Python interpreter. Restoring one from the snapshot costs about as much as copying its memory, because everything
@@ -269,6 +280,12 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
   shareArchive(module, STDLIB_ZIP, () => image.stdlib, sizeOf(image, 'stdlib.zip'))
   if (image.rest) awaitRest(instance, image.rest)
   heap.bound(module.memory)
+  const { growMemory } = module
+  // Emscripten's own function hides a failure.
+  module.growMemory = (size) => {
+    growMemory(size)
+    if (module.memory.buffer.byteLength < size) throw outOfMemory()
+  }
   connectStreams(instance)
   connectTicks(instance, options.onWork)
   return instance

@@ -1,5 +1,7 @@
 /** A page of WebAssembly's memory. */
 const PAGE = 65_536
+/** Every engine can grow a memory to this size, if the machine has room. */
+const ADDRESSABLE = 2 ** 31 - PAGE
 
 /** Limits the memory of a program (SPEC P6). WebAssembly's memory grows and never shrinks. */
 export class Heap {
@@ -7,6 +9,8 @@ export class Heap {
   limit = Infinity
   /** Whether the program has asked for more than its limit. */
   isOver = false
+  /** Whether the machine has refused memory that was within the limit. */
+  wasRefused = false
   /** The limit during a single request. Emscripten adds up to a fifth to what is needed, but must not exceed this. */
   #most = Infinity
 
@@ -18,7 +22,10 @@ export class Heap {
       if (size > this.limit) this.isOver = true
       this.#most = this.limit
       try {
-        return size <= this.#most && resize(requested)
+        if (size > this.#most) return false
+        const hasGrown = resize(requested)
+        this.wasRefused ||= !hasGrown && size <= ADDRESSABLE
+        return hasGrown
       } finally {
         this.#most = Infinity
       }

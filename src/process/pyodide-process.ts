@@ -41,6 +41,7 @@ import { SavedMemory } from './saved-memory.ts'
 import { Stacks } from './stacks.ts'
 import { VolumeCopy, type KnownFiles } from './volumes.ts'
 import { isSameWork, WorkReader } from './work.ts'
+import { machineFailureOf, outOfMemory } from '../contract/machine-failure.ts'
 
 export interface ProcessLimits {
   /** Bytes of memory. */
@@ -248,6 +249,8 @@ export class PyodideProcess implements Process {
   }
 
   private finished(): StepResult {
+    const failure = this.machineFailure
+    if (failure) return this.fatal(failure)
     if (!this.exited && this.isOverMemory()) this.tellEnd('memory', this.overMemory())
     try {
       // A deadline more than 104 days away arrives as a BigInt.
@@ -608,7 +611,17 @@ export class PyodideProcess implements Process {
     removeFunctions(this.machine.instance.module)
   }
 
+  /** The program has seen an ImportError or a MemoryError that was not its fault, so its results are invalid. */
+  private get machineFailure(): Error | null {
+    return this.machine.instance.heap.wasRefused ? outOfMemory() : this.stacks.failedDownload
+  }
+
   private fatal(error: unknown): StepResult {
+    const failure = this.machineFailure ?? machineFailureOf(error)
+    if (failure) {
+      this.broken = true
+      throw failure
+    }
     this.fail(error)
     return this.result(-1)
   }

@@ -8,6 +8,7 @@ import type { LoopName } from './int32-loops.ts'
 import type { Packs } from './packs.ts'
 import type { Processor } from './cpu-time.ts'
 import type { PythonStack, StackPart } from './python-stack.ts'
+import { machineFailureOf } from '../contract/machine-failure.ts'
 
 /** The parts of Pyodide's module for stack switching (JSPI), as of version 314.0.7. */
 interface StackModule {
@@ -64,6 +65,8 @@ export class Stacks {
   /** Functions that resume the parked stacks. */
   readonly #parked = new Map<number, () => void>()
   #gate: Promise<unknown> | null = null
+  /** Set if a file that the program waited for could not be fetched. */
+  failedDownload: Error | null = null
   /** How the current segment has ended; null while it runs. */
   #outcome: 'parked' | 'ended' | null = null
   #settle: ((error?: unknown) => void) | null = null
@@ -90,6 +93,10 @@ export class Stacks {
     this.#memory = memory
     memory.bound()
     const gate = () => this.#gate
+    const download = (done: Promise<unknown>): void => {
+      done.catch((error: unknown) => (this.failedDownload ??= machineFailureOf(error)))
+      this.#gate = done.finally(onSegment)
+    }
     this.host = Object.freeze({
       switches: this.#module.jspiSupported,
       can_ask: ask !== null,
@@ -121,15 +128,15 @@ export class Stacks {
       argon2_message: argon2Message,
       has_rare: (archive: LazyArchive) => image.rare[archive] !== null,
       fetch_rare: (archive: LazyArchive) => {
-        this.#gate = image.fetchRare(archive).finally(onSegment)
+        download(image.fetchRare(archive))
       },
       processes,
       models: models.host,
       fetch_models: () => {
-        this.#gate = models.ready().finally(onSegment)
+        download(models.ready())
       },
       fetch_pack: (name: string) => {
-        this.#gate = packs.fetch(name).finally(onSegment)
+        download(packs.fetch(name))
       },
       install_pack: (name: string) => packs.install(name),
       watch_loop: (name: LoopName, place: number, report: number) => packs.watch({ name, place, report }),

@@ -66,3 +66,30 @@ test('[K5] the page can be installed', async ({ page }) => {
   const { installabilityErrors } = await session.send('Page.getInstallabilityErrors')
   expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([])
 })
+
+for (const [lesson, part] of [
+  ['01-rest-apis/10-postgresql', 'the database'],
+  ['07-models/01-serving', 'the runtime of models'],
+])
+  test(`[G37] work is not marked wrong because ${part} cannot be downloaded`, async ({ page }) => {
+    const server = await serve({ root: DIST, port: 0 })
+    await page.goto(`${server.url}#/lesson/01-rest-apis/01-first-endpoint`)
+    await editorReady(page)
+    await expect.poll(() => missing(page, (name) => !isRare(name)), SLOW).toEqual([])
+    await server.close()
+    await page.goto(`${server.url}#/lesson/${lesson}`)
+    await editorReady(page)
+    await page.getByRole('button', { name: 'Check', exact: true }).click()
+    await expect(page.getByText('Your work could not be checked').first()).toBeVisible(SLOW)
+    await expect(page.getByRole('tabpanel').getByText(/Check the connection and try again/)).toBeVisible()
+    await expect(page.locator('li[data-outcome="failed"], li[data-outcome="error"]')).toHaveCount(0)
+    await expect(page.getByText(/0 of \d+ points/)).toHaveCount(0)
+
+    await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+    await expect(page.getByRole('alert').filter({ hasText: 'This is not caused by your code.' })).toBeVisible(SLOW)
+
+    const again = await serve({ root: DIST, port: Number(new URL(server.url).port) })
+    await page.getByRole('button', { name: 'Check again' }).click()
+    await expect(page.getByText(/of \d+ checks pass/).first()).toBeVisible(SLOW)
+    await again.close()
+  })

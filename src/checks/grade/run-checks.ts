@@ -140,6 +140,8 @@ class Session {
   }
 
   async #serve(text: string): Promise<Answer> {
+    // What the checks observe after such a failure says nothing about the services.
+    if (this.#failure !== null) throw this.#failure
     const request = readRequest(text)
     switch (request.op) {
       case 'alive':

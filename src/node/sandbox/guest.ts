@@ -4,6 +4,7 @@ import { messageOf } from '../../lib/error-message.ts'
 import { createProcessFactory } from '../../process/factory.ts'
 import type { GuestCall, GuestReply } from './guest-messages.ts'
 import { openInterpreters, type Compiled } from './enter-sandbox.ts'
+import { machineFailureOf } from '../../contract/machine-failure.ts'
 
 /** The thread that runs a learner's services during grading. The kernel and the judge run in another thread. */
 const { signal, port, compiled } = workerData as { signal: Int32Array; port: MessagePort; compiled: Compiled }
@@ -79,7 +80,7 @@ port.on('message', (call: GuestCall) => {
   if (call.do === 'answer') return void asked.get(call.process)?.(call.text)
   doIt(call).then(
     (result) => reply({ result }),
-    (error: unknown) => reply({ error: messageOf(error) }),
+    (error: unknown) => reply({ error: messageOf(machineFailureOf(error) ?? error) }),
   )
 })
 parentPort!.postMessage('ready')

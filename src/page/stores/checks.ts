@@ -16,6 +16,7 @@ import type { StorePorts } from './ports.ts'
 import { labOf, requestOf } from './run/request.ts'
 import { outOfReach, type Failure } from './run/failures.ts'
 import { createPointsOfNoReturn, type Checked, type PointOfNoReturnSearch } from './points-of-no-return.ts'
+import { isMachineFailure } from '../../contract/machine-failure.ts'
 
 export interface ChecksState {
   /** `blocked`: compose.yaml has problems, so there is no lab to check; the run store lists them. */
@@ -226,8 +227,8 @@ export const CHECKS_BROKEN = 'The checks could not run'
 const failed = (detail: string): Partial<ChecksState> => ({
   status: 'failed',
   failure: {
-    title: CHECKS_BROKEN,
+    title: isMachineFailure(detail) ? 'Your work could not be checked' : CHECKS_BROKEN,
     detail,
-    help: 'If your service does not start, press Run and read its log first. Nothing was counted against you.',
+    help: `${isMachineFailure(detail) ? '' : 'If your service does not start, press Run and read its log first. '}Nothing was counted against you.`,
   },
 })

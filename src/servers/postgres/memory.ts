@@ -44,6 +44,8 @@ const BLOCK = 4096
 /** How much a heap grows by at least, and how much the memory does. */
 const STEP = 4 * PAGE,
   GROWTH = 16
+/** 2 GiB. */
+const MOST_PAGES = 32_768
 
 /**
  * The program's variables: what lies below is constant. The stack lies between them and the heap.
@@ -58,6 +60,8 @@ function isZero(words: Int32Array, from: number, to: number): boolean {
 }
 
 export class ServerMemory {
+  /** Whether the machine has refused memory that the server may have. */
+  wasRefused = false
   readonly memory: WebAssembly.Memory
   /** Where each process has its own. */
   #own: Range[] = []
@@ -70,7 +74,7 @@ export class ServerMemory {
   #bytes = new Uint8Array(0)
 
   constructor(pages: number) {
-    this.memory = new WebAssembly.Memory({ initial: pages, maximum: 32768 })
+    this.memory = new WebAssembly.Memory({ initial: pages, maximum: MOST_PAGES })
   }
 
   /** A view ends when the memory grows. */
@@ -207,6 +211,7 @@ export class ServerMemory {
     try {
       this.memory.grow(Math.max(missing, GROWTH))
     } catch {
+      this.wasRefused ||= this.memory.buffer.byteLength / PAGE + Math.max(missing, GROWTH) <= MOST_PAGES
       return false
     }
     return true

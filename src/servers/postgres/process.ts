@@ -28,6 +28,7 @@ import { ServerCopy } from './server-copy.ts'
 import { loadServer, saveServer, type SavedServer } from './saved-server.ts'
 import { DATA, PostgresServer, ServerFailure, weigh, type ServerImage, type ServerMachine } from './server.ts'
 import { canSuspend } from './suspend.ts'
+import { outOfMemory } from '../../contract/machine-failure.ts'
 
 const PORT = 5432
 const NO_SUSPENDING =
@@ -119,6 +120,7 @@ class PostgresProcess implements Process {
     this.#outputs = []
     for (const input of inputs) await this.#take(input)
     await this.#server?.settle()
+    if (this.#server?.memory.wasRefused) throw outOfMemory()
     if (this.#server) await this.#tellWaits()
     this.#endConnections()
     this.#print()

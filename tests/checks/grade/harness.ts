@@ -20,7 +20,7 @@ const TICKS = 150_000
 /** More, because the judge imports pytest in its first step. */
 const JUDGE_TICKS = 1_200_000
 
-const image = await readImage(IMAGE)
+export const image = await readImage(IMAGE)
 const platform = installPlatform()
 const pool = new MachinePool(image, { base: `${IMAGE}/` })
 

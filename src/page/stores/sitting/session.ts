@@ -22,6 +22,7 @@ import { mailsOf } from './mailbox.ts'
 import { failureNotice, replayNotice } from './replay-notice.ts'
 import type { Phase, SittingState, SittingStore } from './state.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
+import { isMachineFailure } from '../../../contract/machine-failure.ts'
 
 /** Milliseconds between two saves of the clock. */
 const TICK = 500
@@ -385,15 +386,16 @@ export class Session {
   #recover(): void {
     const goal = Math.max(this.#now, this.#clock.now)
     // [K20] Only a reload helps, and the candidate's code is not to blame.
-    if (this.run.store.getState().summary?.detail === UPDATED) return this.store.setState({ phase: 'stuck', goal })
+    const detail = this.run.store.getState().summary?.detail ?? ''
+    if (detail === UPDATED) return this.store.setState({ phase: 'stuck', goal })
     this.#ends = { count: goal - this.#ends.at > 60 * SECOND ? 1 : this.#ends.count + 1, at: goal }
     if (this.#ends.count > 1) {
       const { commands } = this.#state.record
       const last = commands.findLastIndex(({ command }) => changesCode(command))
-      if (last < 0) return this.store.setState({ phase: 'stuck', goal })
+      if (last < 0 || isMachineFailure(detail)) return this.store.setState({ phase: 'stuck', goal })
       this.keep({ commands: commands.slice(0, last) })
       this.store.setState({
-        notice: `Your last change stopped the whole lab, so it was rolled back: ${this.run.store.getState().summary?.detail ?? ''}`,
+        notice: `Your last change stopped the whole lab, so it was rolled back: ${detail}`,
       })
     }
     this.#replayAll(goal)
