@@ -56,6 +56,7 @@ const walks = (part: string): Suite => ({
 export const SUITES: Suite[] = [
   { name: 'solutions', files: ['tests/lessons/solutions.test.ts'], batches: foldersIn('lessons'), isCore: true },
   ...foldersIn('lessons').map(lessons),
+  { name: 'reordered', files: ['tests/lessons/reordered.test.ts'], batches: foldersIn('lessons') },
   {
     name: 'exam-tasks',
     files: ['tests/lessons/exam-tasks.test.ts'],
@@ -83,6 +84,7 @@ export const SUITES: Suite[] = [
       ...['learner-tests', 'failures', 'experiment'].map((name) => `tests/checks/grade/${name}.test.ts`),
       'tests/runtime/searching-checks.test.ts',
       'tests/cli/variants.test.ts',
+      'tests/grading/unseen-data.test.ts',
     ],
   },
   {
