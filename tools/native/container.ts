@@ -9,6 +9,7 @@ export interface Surroundings {
   hosts: string
   /** The folders of this machine that the program sees at other paths, such as /app and its volumes. */
   mounts: Record<string, string>
+  cwd: string
 }
 
 /**
@@ -16,7 +17,7 @@ export interface Surroundings {
  * which need no privileges on most Linux systems. The program replaces the shell, so that signals reach it.
  */
 const SCRIPT = `set -e
-root=$1 mounts=$2; shift 2
+root=$1 mounts=$2 cwd=$3; shift 3
 mount -t tmpfs root "$root"
 for one in /*; do
   if [ -L "$one" ]; then cp -P "$one" "$root$one"
@@ -24,15 +25,15 @@ for one in /*; do
   else touch "$root$one"; mount --bind "$one" "$root$one"; fi
 done
 while IFS='	' read -r target from; do
-  [ -d "$from" ] && mkdir -p "$root$target"
+  if [ -d "$from" ]; then mkdir -p "$root$target"; elif [ ! -e "$root$target" ]; then touch "$root$target"; fi
   mount --bind "$from" "$root$target"
 done < "$mounts"
-exec chroot "$root" /bin/sh -c 'cd /app && exec "$@"' sh "$@"
+exec chroot "$root" /bin/sh -c 'cd "$0" && exec "$@"' "$cwd" "$@"
 `
 
 /** Returns the command that runs a program in this environment. */
 export function contained(
-  { folder, hosts, mounts }: Surroundings,
+  { folder, hosts, mounts, cwd }: Surroundings,
   command: string[],
 ): { command: string; args: string[] } {
   const at = (name: string) => path.join(folder, name)
@@ -46,6 +47,18 @@ export function contained(
   )
   return {
     command: 'unshare',
-    args: ['--user', '--map-root-user', '--mount', '/bin/sh', '-c', SCRIPT, 'sh', at('root'), at('mounts'), ...command],
+    args: [
+      '--user',
+      '--map-root-user',
+      '--mount',
+      '/bin/sh',
+      '-c',
+      SCRIPT,
+      'sh',
+      at('root'),
+      at('mounts'),
+      cwd,
+      ...command,
+    ],
   }
 }

@@ -1,30 +1,21 @@
+/**
+ * `npm run native -- [LESSON ...] [--starter] [--mutants N] [--jobs N] [--json]`: runs the checks of lessons against
+ * their solutions (or starters) and N mutants of each, both in the sandbox and on the real machine. The real side uses
+ * CPython, the real servers and the real toxiproxy, like a downloaded project but without containers. The verdicts must
+ * be equal.
+ */
 import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import type { CheckResult } from '../../src/contract/grade.ts'
-import { readExported } from '../../src/cli/commands/export.ts'
-import { runRequest } from '../../src/runtime/run-request.ts'
-import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { prepare, Servers } from '../conformance/servers/pool.ts'
-import { parityPython } from '../parity/cpython.ts'
-import { isBus } from '../../src/contract/servers.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
+import { Servers } from '../conformance/servers/pool.ts'
+import { lessonsPython } from '../parity/cpython.ts'
 import { setup } from '../setup.ts'
-import { runNative, whyNotNative, type RealResults } from './run.ts'
+import { compare, type Row } from './compare.ts'
+import { runNative, whyNotNative } from './run.ts'
+import { subjectsOf } from './subjects.ts'
 
-/**
- * `npm run native -- [LESSON ...] [--starter] [--json]`: runs the checks of lessons against their solutions (or
- * starters), both in the sandbox and on the real machine. The real side uses CPython, the real brokers and the real
- * toxiproxy, like a downloaded project but without containers. The verdicts must be equal.
- */
-interface Row {
-  lesson: string
-  check: string
-  sandbox: string
-  real: string
-  why: string
-  differs: boolean
-}
+type LessonRow = Row & { lesson: string }
 
 /** Injects and clears each kind of fault that toxiproxy and the tap support. */
 const FAULTS = path.join(ROOT, 'tests/python/native/faults')
@@ -33,95 +24,76 @@ const say = (text: string): void => {
   process.stderr.write(`${text}\n`)
 }
 
-async function compare(
-  dir: string,
-  solution: boolean,
-  real: (one: Awaited<ReturnType<typeof readExported>>) => Promise<RealResults>,
-): Promise<Row[]> {
-  const one = await readExported(dir, solution)
-  const runtime = createNodeRuntime()
-  try {
-    const verdict = await runtime.check(
-      { run: runRequest(one.files, one.lab, 1), checks: one.checks, seeds: [1] },
-      { result: () => {}, log: () => {} },
-    )
-    if (verdict.error !== '') throw new Error(`${dir}: ${verdict.error}`)
-    const results = await real(one)
-    return firstSeeds(verdict.results).map(({ id, outcome }) => {
-      const theirs = results.get(id)
-      return {
-        lesson: path.relative(ROOT, dir),
-        check: id.split('::').at(-1)!,
-        sandbox: outcome,
-        real: theirs?.outcome ?? 'missing',
-        why: theirs?.why ?? '',
-        differs: theirs?.outcome !== 'skipped' && theirs?.outcome !== outcome,
-      }
-    })
-  } finally {
-    runtime.dispose()
-  }
-}
-
-/** A check may define its own seeds. Real machines have none, so only the first seed is compared. */
-const firstSeeds = (results: CheckResult[]): CheckResult[] =>
-  results.filter((one, i) => results.findIndex(({ id }) => id === one.id) === i)
-
 function lessonsOf(names: string[]): string[] {
   if (names.length > 0) return names.map((name) => path.resolve(name))
-  return [
-    FAULTS,
-    ...fs
-      .globSync(path.join(ROOT, 'lessons', '*', '*', 'lesson.md'))
-      .map(path.dirname)
-      .sort(),
-  ]
+  const lessons = fs.globSync(path.join(ROOT, 'lessons', '*', '*', 'lesson.md')).map((file) => path.dirname(file))
+  return [FAULTS, ...lessons.sort()]
+}
+
+function lineOf({ lesson, variant, check, sandbox, real, why, differs, repeated }: LessonRow): string {
+  const mark = differs ? '✗' : real === 'skipped' ? '-' : '✓'
+  const outcomes = `sandbox ${sandbox}, real ${real}${repeated ? ' in a second run' : ''}`
+  return `${mark} ${lesson} ${variant} ${check}: ${outcomes}${mark === '✓' ? '' : `: ${why}`}`
+}
+
+function wholeNumber(option: string, text: string, least: number): number {
+  if (!/^\d+$/.test(text) || Number(text) < least) throw new Error(`--${option} takes a whole number from ${least}`)
+  return Number(text)
 }
 
 async function main(): Promise<number> {
-  const flag = { type: 'boolean' } as const
+  const flag = { type: 'boolean', default: false } as const
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { json: flag, starter: flag, 'as-is': flag },
+    options: {
+      json: flag,
+      starter: flag,
+      'as-is': flag,
+      mutants: { type: 'string', default: '0' },
+      jobs: { type: 'string', default: '1' },
+    },
   })
+  const choice = { starter: values.starter, mutants: wholeNumber('mutants', values.mutants, 0) }
+  const jobs = wholeNumber('jobs', values.jobs, 1)
   const lacking = whyNotNative()
   if (lacking !== null) throw new Error(lacking)
   if (!values['as-is']) await setup()
-  const python = await parityPython(say)
+  const python = await lessonsPython(say)
   const servers = new Servers()
-  const rows: Row[] = []
-  try {
-    for (const dir of lessonsOf(positionals)) {
-      const brokers = new Set(
-        (await readExported(dir, false)).lab.services.flatMap(({ broker }) => (isBus(broker) ? broker : [])),
-      )
-      const missing = [...brokers].flatMap((system) => {
-        const side = prepare(system, say)
-        return 'missing' in side ? [`${system}: ${side.missing}`] : []
-      })
-      if (missing.length > 0) {
-        say(`${path.relative(ROOT, dir)}: not asked: ${missing.join('; ')}`)
-        continue
+  const rows: LessonRow[] = []
+  let broken = 0
+
+  async function compareLesson(dir: string): Promise<void> {
+    const lesson = path.relative(ROOT, dir)
+    const subjects = await subjectsOf(dir, choice, say)
+    if (typeof subjects === 'string') return say(`${lesson}: not compared: ${subjects}`)
+    const found = await compare(subjects, ({ exported }, only) => runNative(exported, python, servers, only))
+    const named = found.map((row) => ({ lesson, ...row }))
+    rows.push(...named)
+    if (!values.json) console.log(named.map(lineOf).join('\n'))
+  }
+
+  const waiting = lessonsOf(positionals)
+  const work = async (): Promise<void> => {
+    for (let dir; (dir = waiting.shift()) !== undefined;)
+      try {
+        await compareLesson(dir)
+      } catch (error) {
+        broken++
+        say(`${path.relative(ROOT, dir)}: ${String(error)}`)
       }
-      say(`${path.relative(ROOT, dir)} ...`)
-      rows.push(...(await compare(dir, !values.starter && dir !== FAULTS, (one) => runNative(one, python, servers))))
-    }
-  } finally {
-    await servers.stop()
   }
+  await Promise.all(Array.from({ length: jobs }, work)).finally(() => servers.stop())
   const count = (test: (row: Row) => boolean) => rows.filter(test).length
-  const summary = {
-    equal: count((row) => !row.differs && row.real !== 'skipped'),
-    skipped: count((row) => row.real === 'skipped'),
-    differ: count((row) => row.differs),
-    rows,
-  }
-  if (values.json) console.log(JSON.stringify(summary))
-  else
-    console.log(
-      `${rows.map((row) => `${row.differs ? '✗' : row.real === 'skipped' ? '-' : '✓'} ${row.lesson} ${row.check}: sandbox ${row.sandbox}, real ${row.real}${row.differs || row.real === 'skipped' ? `: ${row.why}` : ''}`).join('\n')}\n${summary.equal} equal, ${summary.differ} differ, ${summary.skipped} skipped`,
-    )
-  return summary.differ === 0 ? 0 : 1
+  const skipped = count(({ real }) => real === 'skipped')
+  const differ = count(({ differs }) => differs)
+  const equal = rows.length - skipped - differ
+  console.log(
+    values.json
+      ? JSON.stringify({ equal, skipped, differ, rows })
+      : `${equal} equal, ${differ} differ, ${skipped} skipped`,
+  )
+  return differ + broken === 0 ? 0 : 1
 }
 
 process.once('SIGINT', () => process.exit(130))

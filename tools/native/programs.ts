@@ -1,13 +1,18 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import fs from 'node:fs'
 import http from 'node:http'
-import type { AddressInfo } from 'node:net'
+import net, { type AddressInfo } from 'node:net'
 import path from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { HOME } from '../../src/contract/container.ts'
+import type { Files } from '../../src/contract/files.ts'
+import type { Exported } from '../../src/lab/export/exported.ts'
 import { processesOf, type Lab, type LabService } from '../../src/contract/lab.ts'
 import type { Running } from '../conformance/servers/driver.ts'
 import type { CPython } from '../parity/cpython.ts'
 import type { Addresses } from './addresses.ts'
 import { contained } from './container.ts'
+import { runInitScripts, unpackImage } from './image.ts'
 
 /**
  * The services of a project as processes of this machine, with the control address at which its checks start and kill
@@ -15,6 +20,7 @@ import { contained } from './container.ts'
  */
 export class Programs {
   readonly #lab: Lab
+  readonly #files: Files
   readonly #python: CPython
   readonly #folder: string
   readonly #addresses: Addresses
@@ -22,13 +28,20 @@ export class Programs {
   readonly #running = new Map<string, ChildProcess>()
   #lives = 0
 
-  constructor(lab: Lab, python: CPython, folder: string, addresses: Addresses, brokers: ReadonlyMap<string, Running>) {
+  constructor(
+    { lab, files }: Exported,
+    python: CPython,
+    folder: string,
+    addresses: Addresses,
+    brokers: ReadonlyMap<string, Running>,
+  ) {
     this.#lab = lab
+    this.#files = files
     this.#python = python
     this.#folder = folder
     this.#addresses = addresses
     this.#brokers = brokers
-    process.once('exit', () => this.stopAll())
+    process.once('exit', this.stopAll)
   }
 
   /** Listens for POST /OPERATION/PROCESS, and returns the address. */
@@ -50,7 +63,8 @@ export class Programs {
     return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, close: () => server.close() }
   }
 
-  stopAll(): void {
+  readonly stopAll = (): void => {
+    process.off('exit', this.stopAll)
     for (const child of this.#running.values()) child.kill('SIGKILL')
   }
 
@@ -82,7 +96,33 @@ export class Programs {
     const programs = this.#lab.services.filter(({ broker }) => broker === undefined).flatMap(processesOf)
     await Promise.all(programs.map((name) => this.#end(name, 'SIGKILL')))
     await Promise.all([...this.#brokers.values()].map((broker) => broker.fresh()))
-    for (const name of programs) this.#start(name)
+    for (const service of this.#lab.services.filter(({ broker }) => broker === 'postgres'))
+      runInitScripts(service, this.#files, this.#brokers.get(service.name)!.address)
+    const started = new Map<string, Promise<void>>()
+    const startInTurn = async (service: LabService): Promise<void> => {
+      for (const { service: name, condition } of service.dependsOn) {
+        const other = this.#lab.services.find((one) => one.name === name && one.broker === undefined)
+        if (other) await start(other).then(() => this.#reached(other, condition))
+      }
+      for (const name of processesOf(service)) this.#start(name)
+    }
+    const start = (service: LabService): Promise<void> => {
+      if (!started.has(service.name)) started.set(service.name, startInTurn(service))
+      return started.get(service.name)!
+    }
+    await Promise.all(this.#lab.services.filter(({ broker }) => broker === undefined).map(start))
+  }
+
+  /** Waits for a condition of `depends_on`. A service that listens counts as healthy. */
+  async #reached(service: LabService, condition: LabService['dependsOn'][number]['condition']): Promise<void> {
+    if (condition === 'service_started') return
+    const [port] = service.ports
+    for (const name of processesOf(service))
+      while (this.#running.has(name)) {
+        if (condition === 'service_healthy' && (port === undefined || (await listens(this.#addresses.own(name), port))))
+          break
+        await setTimeout(50)
+      }
   }
 
   #service(process: string): LabService {
@@ -92,16 +132,22 @@ export class Programs {
   }
 
   #start(name: string): void {
-    const { command, context, environment, volumes = [] } = this.#service(name)
+    const service = this.#service(name)
+    const { command, environment, volumes = [], cwd = HOME } = service
+    const folder = path.join(this.#folder, '.containers', name)
     const log = fs.openSync(this.#logOf(name), 'a')
     const bin = path.dirname(this.#python.command)
     const [program = '', ...args] = bound(command, this.#addresses.own(name))
     const started = contained(
       {
-        folder: path.join(this.#folder, '.containers', name),
+        folder,
+        cwd,
         hosts: this.#addresses.hosts(name),
         mounts: {
-          '/app': path.join(this.#folder, context),
+          ...unpackImage(service, this.#files, path.join(folder, 'image'), {
+            python: this.#python,
+            host: this.#addresses.own(name),
+          }),
           ...Object.fromEntries(volumes.map((volume) => [volume.target, this.#disk(volume.name)])),
         },
       },
@@ -126,6 +172,7 @@ export class Programs {
 
   /** Returns the folder of a volume in the present world. */
   #disk(volume: string): string {
+    if (volume.startsWith('./')) return path.join(this.#folder, volume)
     const folder = path.join(this.#folder, `.disk-${this.#lives}`, volume)
     fs.mkdirSync(folder, { recursive: true })
     return folder
@@ -145,6 +192,15 @@ export class Programs {
     return path.join(this.#folder, `.${name}.log`)
   }
 }
+
+const listens = (host: string, port: number): Promise<boolean> =>
+  new Promise((resolve) => {
+    const socket = net.connect(port, host, () => {
+      socket.destroy()
+      resolve(true)
+    })
+    socket.once('error', () => resolve(false))
+  })
 
 /**
  * Makes a server listen on the program's own address instead of all addresses, because other programs use the same

@@ -2,14 +2,14 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { textsOf } from '../../src/contract/files.ts'
+import { bytesOf, type Files } from '../../src/contract/files.ts'
 import type { Exported } from '../../src/lab/export/exported.ts'
 import { processesOf } from '../../src/contract/lab.ts'
 import { knownOf } from '../../src/lab/export/links.ts'
 import { exportProject } from '../../src/lab/export/project.ts'
 import { readKit } from '../../src/node/python-sources.ts'
 import { freePorts } from '../conformance/servers/processes.ts'
-import type { Servers } from '../conformance/servers/pool.ts'
+import { hasDriver, type Servers } from '../conformance/servers/pool.ts'
 import type { CPython } from '../parity/cpython.ts'
 import { findToxiproxy } from '../parity/toxiproxy.ts'
 import { addressesOf } from './addresses.ts'
@@ -31,13 +31,15 @@ export function whyNotNative(): string | null {
 
 /**
  * Runs an exported project without containers: its programs on CPython, the real servers, toxiproxy and the tap between
- * them, and pytest. `only` chooses among the checks, as pytest's -k does.
+ * them, and pytest. Servers that have no driver, such as Prometheus, are left out. `only` chooses among the checks, as pytest's -k does.
  */
-export async function runNative(one: Exported, python: CPython, servers: Servers, only = ''): Promise<RealResults> {
+export async function runNative(whole: Exported, python: CPython, servers: Servers, only = ''): Promise<RealResults> {
+  const services = whole.lab.services.filter(({ broker }) => broker === undefined || hasDriver(broker))
+  const one = { ...whole, lab: { ...whole.lab, services } }
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'native-'))
   const brokers = one.lab.services.filter(({ broker }) => broker !== undefined)
   try {
-    write(folder, textsOf(exportProject(one, await readKit())))
+    write(folder, exportProject(whole, await readKit()))
     checkCompose(folder)
     return await servers.with(
       brokers,
@@ -48,7 +50,7 @@ export async function runNative(one: Exported, python: CPython, servers: Servers
           new Map([...running].map(([name, { address }]) => [name, address])),
           `127.79.${++runs % 250}`,
         )
-        const programs = new Programs(one.lab, python, folder, addresses, running)
+        const programs = new Programs(one, python, folder, addresses, running)
         const control = await programs.control()
         const [api, tapControl] = await freePorts(2)
         const children: ChildProcess[] = []
@@ -130,10 +132,10 @@ function checkCompose(folder: string): void {
   if (problem !== '') throw new Error(`Compose cannot read the project: ${problem}`)
 }
 
-function write(folder: string, files: Record<string, string>): void {
-  for (const [name, text] of Object.entries(files)) {
+function write(folder: string, files: Files): void {
+  for (const [name, content] of Object.entries(files)) {
     fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
-    fs.writeFileSync(path.join(folder, name), text)
+    fs.writeFileSync(path.join(folder, name), bytesOf(content))
   }
 }
 

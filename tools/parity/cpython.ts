@@ -34,6 +34,14 @@ const STAND_INS = `
 export const standInsPython = (say: (text: string) => void): Promise<CPython> =>
   pythonWith('stand-ins', [...STAND_INS.trim().split(/\s+/), ...NATIVE], say)
 
+/** The sandbox's packages, and the real ones for the stand-ins that lessons use. */
+export const lessonsPython = (say: (text: string) => void): Promise<CPython> =>
+  pythonWith(
+    'lessons',
+    [...pinned(fs.readFileSync(LOCK, 'utf8')), ...NATIVE, ...STAND_INS.match(/\b(numpy|onnxruntime)==\S+/g)!],
+    say,
+  )
+
 /** Returns CPython in the environment `name`, which has exactly these packages. */
 export async function pythonWith(name: string, pins: string[], say: (text: string) => void): Promise<CPython> {
   const [machine = '', ...args] = findPython()

@@ -22,6 +22,8 @@ const FOLDER = path.join(CACHE, 'conformance', 'data')
 /** The servers by the names that the Compose file gives them. */
 export type ByName = Map<string, Running>
 
+export const hasDriver = (system: string): system is System => Object.hasOwn(DRIVERS, system)
+
 export const prepare = (system: System, say: (text: string) => void): { version: string } | { missing: string } =>
   DRIVERS[system].prepare(say)
 
