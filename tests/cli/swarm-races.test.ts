@@ -50,3 +50,16 @@ it.each([
     }
   },
 )
+
+it.each([
+  ['races: true\n', 1, /no update is lost.*while threads interrupt/s],
+  ['', 0, /✓/],
+])('[F35] an exploration with %j finds it only if threads switch', { timeout: 240_000 }, async (key, code, text) => {
+  const { dir, remove } = folder({ ...PROJECT, 'explore.yaml': SCENARIO.replace('for: 3s\n', '') + key })
+  try {
+    const ended = await faultline(dir, 'explore', '.', '--within', '2s', '--jobs', '1')
+    expect(ended).toMatchObject({ code, stdout: expect.stringMatching(text) })
+  } finally {
+    remove()
+  }
+})

@@ -251,7 +251,7 @@ def _on_c_return(_code: CodeType, offset: int, _called: object, _argument: objec
 
 
 def _on_call(_code: CodeType, offset: int, called: object, _argument: object) -> object:
-    """A library's function has a switch point at its start. The project's report theirs, and C code has none there."""
+    """Switches at the call of a library's Python function. The project's own functions report their start themselves."""
     function = called.__func__ if type(called) is MethodType else called
     if _switcher is None or type(function) is not FunctionType or id(function.__code__) in _watched:
         return sys.monitoring.DISABLE if _switcher and _switcher.is_hot(sys._getframe(1), offset) else None

@@ -79,6 +79,9 @@ export class StartPoint {
       this.#problem = `${wordsOf(request)} of the setup ${status > 0 ? `got ${status}` : `got no response: ${errorOf(sent)}`}`
       return
     }
+    // The first schedule switches threads wherever it can, so the branches need not vary it.
+    if (this.#deps.scenario.races)
+      world.apply({ type: 'arm', id: 'explore-threads', spec: { type: 'thread_switches', schedule: 0 }, scope: {} })
     world.log.hash()
     this.now = world.now
     this.seq = world.log.events.length

@@ -46,6 +46,7 @@ const scenarioSchema = z.strictObject({
     .describe('A list of {name, request, status, json, body}'),
   recovery: duration.optional().describe('Virtual time to recover after the last fault, such as 10s'),
   crash: z.array(z.string()).optional().describe('The services that may crash: [orders]. The default is all of them'),
+  races: z.boolean().optional().describe('Whether threads also interrupt each other in every run: true or false'),
 })
 
 const swarmSchema = scenarioSchema.extend({
@@ -54,7 +55,6 @@ const swarmSchema = scenarioSchema.extend({
     .optional()
     .describe('What must not happen to the messages of a log, such as [lost-write, skip]'),
   unhandled: z.boolean().optional().describe('Whether status 500 is a failure even during a fault: true or false'),
-  races: z.boolean().optional().describe('Whether threads also interrupt each other in every run: true or false'),
   for: duration.optional().describe('How long faults are injected for, such as 10s'),
 })
 const exploreSchema = scenarioSchema.extend({
@@ -81,7 +81,6 @@ function readFields(name: ScenarioFile, text: string, file: string, problems: So
       for: undefined,
       anomalies: undefined,
       unhandled: undefined,
-      races: undefined,
     },
     lineOf,
   }

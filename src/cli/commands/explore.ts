@@ -63,14 +63,14 @@ export async function exploreCommand(dir: string, options: ExploreCommand): Prom
       throw new UsageError(
         `${wordsOf(late.request)} would be sent at ${late.at / 1e9} s, after the search has ended: give it an earlier moment, or set --within to more than ${options.within / 1e9}s`,
       )
-    const { invariants, length, recovery, crash, kubectl } = written
+    const { invariants, length, recovery, crash, races, kubectl } = written
     const after = kubectl?.find(({ at }) => at > options.within)
     if (after)
       throw new UsageError(
         `${kubectlLine(after.args)} would run at ${after.at / 1e9} s, after the search has ended: give it an earlier moment, or a longer --within`,
       )
     const setup = written.setup.map((request, i) => numbered(request, i + 1))
-    const scenario: Scenario = { requests, invariants, length, recovery, crash, kubectl }
+    const scenario: Scenario = { requests, invariants, length, recovery, crash, races, kubectl }
     if (!options.json)
       say(
         dim(

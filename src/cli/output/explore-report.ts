@@ -60,8 +60,12 @@ const comeback = (after: Ns): string =>
   after === 0 ? 'its kubelet restarts it' : `it comes back ${after / 1e6} ms later`
 
 /** Prints one failing branch: what breaks, and the steps that lead to it. */
-export function sayFailing({ deviations, broken }: Failing): void {
+export function sayFailing({ deviations, broken, schedule }: Failing): void {
   say(`${mark(false)} ${strong(plain(broken[0]!.message))}`)
+  const races = schedule.commands.some(
+    ({ command }) => command.type === 'arm' && command.spec.type === 'thread_switches',
+  )
+  if (races) say('    while threads interrupt each other')
   if (deviations.length === 0) say('    without any crash or reordering')
   for (const deviation of deviations) {
     say(
