@@ -130,6 +130,7 @@ def test_cancelled_orders(lab, draw):
             f"expected {span(newest[2:])}"
         )
         lab.hint(FRESH)
+    expect_whole_pages_in_a_rush(lab)
 
 
 @pytest.mark.points(2)
@@ -206,6 +207,27 @@ def test_malformed_cursors(lab, draw):
         url = parts._replace(query=query).geturl()
         response = lab.get(url)
         assert 0 < response.status < 500, f"GET {path_of(url)} got {response.summary}, expected a page or a 4xx"
+
+
+def expect_whole_pages_in_a_rush(lab):
+    """An order that is placed or cancelled while a page is being read may be on it or not. All others must be."""
+    first = f"{ORDERS}?limit=4"
+    orders, second = read(lab, f"{ORDERS}?limit=12")[0], read(lab, first)[1]
+    assert second, "the first page of 4 had no `next`, expected a link"
+    cancelled = orders[1:6:2]
+    reads = [("GET", first), ("GET", second)]
+    writes = [("POST", ORDERS, {"item": "cup"}), *(("DELETE", f"{ORDERS}/{order}") for order in cancelled)]
+    responses = lab.at_once(*reads, *writes, *reads)
+    lab.hint("Other requests can change ORDERS at every `await`. Build the whole page without one in between.")
+    for (_, url), response in zip(reads * 2, responses[:2] + responses[-2:]):
+        what = f"GET {path_of(url)} was sent just as an order was placed and {', '.join(cancelled)} were cancelled"
+        assert response.status == 200, f"{what}. It got {response.summary}, expected 200"
+        page = [order["id"] for order in response.json()["orders"]]
+        found = [order for order in page if order in AT_START and order not in cancelled]
+        expected = [order for order in orders[0 if url == first else 4 :] if order not in cancelled]
+        assert len(page) == 4 and found == expected[: len(found)], (
+            f"{what}. It returned {', '.join(page) or 'no orders'}, expected 4 orders without a duplicate or a gap"
+        )
 
 
 def read_all(lab, limit):
