@@ -17,6 +17,10 @@ VERIFY = (
     "Let `jwt.decode` verify the signature and the expiry, with `algorithms=[\"HS256\"]`, "
     "and turn every `jwt.InvalidTokenError` into a 401."
 )
+OWN_CALLER = (
+    "Requests overlap, so one can overwrite what another has put in a global or in `app.state`. "
+    "Pass the claims and the name on as the return values of dependencies."
+)
 STAFF_TOO = "`GET /orders` must verify the token before it trusts the role. Get the claims from `read_token` there too."
 
 
@@ -86,6 +90,16 @@ def test_other_orders(lab, draw):
     lab.hint("The staff role only grants access to the list of all orders. `find_order` should ignore it.")
     for method in ("GET", "DELETE"):
         expect_hidden(lab, method, "o-1", "Sam", signed("sam", role="staff"))
+    lab.hint(OWN_CALLER)
+    mia, ben = bearer(signed("mia")), bearer(signed("ben"))
+    for method, path, body in ENDPOINTS[:3]:
+        hers = ("GET", f"{ORDERS}/o-1", None, mia)
+        _, his, _ = lab.at_once(hers, (method, ORDERS + path, body, ben), hers)
+        what = f"Ben sent {method} /orders{path} just as Mia was looking at o-1, and got {his.summary}"
+        if method == "POST":
+            assert not his.ok or his.json().get("customer") != "mia", f"{what}, expected an order in his own name"
+        else:
+            assert his.status in (403, 404), f"{what}, expected 404"
     lab.hint("Raise the same 404, with the same message, for an order that does not exist and for someone else's.")
     expect(lab, "DELETE", "/o-1", "mia", 204, "o-1 is theirs")
     for method, before in hidden.items():
@@ -243,6 +257,14 @@ def test_staff(lab, draw):
         )
     response = ask(lab, "GET", "?role=staff", signed("ben"))
     assert not response.ok, f"Ben sent GET /orders?role=staff, and got {response.summary}, expected 403"
+    lab.hint(OWN_CALLER)
+    callers = [("Sam", bearer(signed("sam", role="staff")), 200), ("Ben", bearer(signed("ben")), 403), ("a stranger", {}, 401)]
+    callers.append(callers[0])
+    responses = lab.at_once(*(("GET", ORDERS, None, headers) for _, headers, _ in callers))
+    for (who, _, status), response in zip(callers, responses):
+        assert response.status == status, (
+            f"Sam, Ben and a stranger sent GET /orders at once, and {who} got {response.summary}, expected {status}"
+        )
     # An order that cannot be placed is reported by test_own_orders.
     if (placed := ask(lab, "POST", "", signed("ben"), CUP)).ok:
         lab.hint("Leave the body of `list_orders` as it was. Sam needs every order in full, including new ones.")
@@ -297,8 +319,11 @@ def expect_401(lab, response, what):
 
 
 def ask(lab, method, path, token, body=None, headers=None):
-    headers = {"Authorization": f"Bearer {token}", **(headers or {})}
-    return lab.request(method, ORDERS + path, json=body, headers=headers)
+    return lab.request(method, ORDERS + path, json=body, headers=bearer(token) | (headers or {}))
+
+
+def bearer(token):
+    return {"Authorization": f"Bearer {token}"}
 
 
 def time_in(lab):
