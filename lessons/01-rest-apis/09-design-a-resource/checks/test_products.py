@@ -23,6 +23,10 @@ FORBID = (
 STORE = "Store the changed product in PRODUCTS under its old ID, without moving it to the end."
 NO_LOSS = "The price may equal the purchase price, but must not be below it."
 VALID = f"This product follows the brief. The description is optional, and 1 is a valid price. {NO_LOSS}"
+ONE_STEP = (
+    "Another request ran between reading PRODUCTS and changing it. Use `async def` for the endpoint and its "
+    "dependency, with no `await` between the two steps."
+)
 COPY_FIRST = (
     "A rejected PATCH must change nothing. `update` and `|=` change the stored dict at once. "
     "Merge into a copy with `|`, and store the copy only after every test has passed."
@@ -48,6 +52,9 @@ def test_filter(lab, draw):
     expect_list(lab, [SENCHA], category="tea")
     lab.hint("The collection exists even if nothing in it matches. Return 200 and an empty list.")
     expect_list(lab, [], category=draw.word())
+    lab.hint("Only `None` means that there is no filter, so test with `is None`. Compare any string exactly as it is.")
+    for category in ("", "Tea"):
+        expect_list(lab, [], category=category)
     lab.hint("Build a new list for the response, and leave PRODUCTS as it is.")
     expect_list(lab, GIVEN, "the list had been filtered")
 
@@ -89,6 +96,11 @@ def test_create(lab, draw):
         assert urljoin(f"{SHOP}/products", location or "") == SHOP + path, (
             f"POST /products got 201 with {seen}, expected Location: {path}"
         )
+    lab.hint("Take each ID from `next(NUMBERS)`, once, and keep it in a local variable.")
+    rush = lab.burst(f"{SHOP}/products", times=2, method="POST", json=ASSAM)
+    assert len({response.json().get("id") for response in rush if response.status == 201}) == 2, (
+        f"two POSTs at once got {rush[0].summary} and {rush[1].summary}, expected 201 with a different ID for each"
+    )
 
 
 @pytest.mark.points(2)
@@ -134,9 +146,14 @@ def test_delete(lab, draw):
         product, _ = create(lab, ASSAM, taken, when="a product had been deleted")
         taken.append(product)
         send(lab, "DELETE", f"/products/{product['id']}", expect=204)
+    send(lab, "DELETE", f"/products/{kept['id']}", expect=204)
+    lab.hint(ONE_STEP)
+    rush = lab.burst(f"{SHOP}/products/p-2", times=2, method="DELETE")
+    assert sorted(response.status for response in rush) in ([204, 204], [204, 404]), (
+        f"DELETE /products/p-2 was sent twice at once, and got {rush[0].summary} and {rush[1].summary}, "
+        "expected 204 for one, and 404 or 204 for the other"
+    )
     lab.hint("An empty collection still exists. Return 200 and an empty list.")
-    for product in rest:
-        send(lab, "DELETE", f"/products/{product['id']}", expect=204)
     expect_list(lab, [], "every product had been deleted")
 
 
@@ -173,6 +190,19 @@ def test_patch(lab, draw):
     lab.hint("Only an existing product can be changed. Use the same dependency as for GET.")
     send(lab, "PATCH", f"/products/{unknown}", {"price": 49}, expect=404, when=f"there is no product {unknown}")
     expect_list(lab, [teapot, SENCHA, CUP], f"a PATCH for {unknown} had been rejected")
+    lab.hint(ONE_STEP)
+    url, changes = f"{SHOP}/products/p-1", {"name": draw.word(), "price": draw.integer(501, 999)}
+    lab.at_once(*(("PATCH", url, {field: value}) for field, value in changes.items()))
+    when = f"two PATCHes at once had set the name of p-1 to {changes['name']} and its price to {changes['price']}"
+    expect_list(lab, [teapot | changes, SENCHA, CUP], when)
+    patch = ("PATCH", url, {"name": draw.word()})
+    before, deleted, after = lab.at_once(patch, ("DELETE", url), patch)
+    # A DELETE that fails is reported by test_delete.
+    if deleted.ok:
+        when = "p-1 had been deleted just as two PATCHes arrived"
+        for response in (before, after):
+            assert response.status in (200, 404), f"{when}, and one got {response.summary}, expected 200 or 404"
+        expect_list(lab, [SENCHA, CUP], when)
 
 
 @pytest.mark.points(3)
@@ -225,6 +255,12 @@ def test_invalid_patches(lab, draw):
     prices = {"price": cost, "purchase_price": cost}
     patches = [("PATCH", SHOP + path, {field: n}) for field in prices for n in draw.integers(1, 2 * cost, count=3)]
     lab.compare(reprice, prices, draw.sequence(patches))
+    prices = {"price": cost + 1, "purchase_price": 1}
+    send(lab, "PATCH", path, prices)
+    lab.hint(ONE_STEP)
+    # Either change is valid by itself, but together they would make a loss.
+    rivals = [("PATCH", SHOP + path, {"price": cost - 1}), ("PATCH", SHOP + path, {"purchase_price": cost})]
+    lab.compare(reprice, prices, [rivals])
     lab.hint("Let a Pydantic model validate the body. The traceback is in the logs.")
     lab.assert_no_500("PATCH", SHOP + path, ASSAM)
 

@@ -1,0 +1,3 @@
+# Returns every product for an empty category.
+fails: [test_filter]
+hint: "test with `is None`"
