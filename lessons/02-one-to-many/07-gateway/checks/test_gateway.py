@@ -169,6 +169,8 @@ def test_headers(lab, draw):
 
     expect_headers(lab, "POST", "/orders", "orders", KETTLE)
     expect_headers(lab, "GET", "/products", "stock")
+    # A redirect has no body, but its Location matters.
+    expect_headers(lab, "GET", "/orders/", "orders")
     expect_headers(lab, "POST", "/payments/o-1", "payments")
     with lab.fault("http_abort", httpStatus=503, from_="gateway", to="payments"):
         expect_headers(lab, "GET", "/payments/o-1", "payments")
@@ -230,6 +232,19 @@ def test_who_is_asking(lab, draw):
         f"GET /orders had a token for {customer} and X-Customer: {claimed}, and orders received the names {names}, "
         f"expected only {customer}"
     )
+
+    lab.hint("Requests overlap at every `await`. Keep the name in this request's own headers, not on the shared client.")
+    since, callers = lab.now, {f"/orders/{draw.id('o-')}": name for name in (None, customer, claimed)}
+    # The bodies arrive in pieces, so the gateway has every request's headers before it can forward any of them.
+    with lab.fault("slicer", average_size=1000, size_variation=0, delay=20_000, from_="client", to="gateway"):
+        lab.at_once(*(("POST", GATEWAY + path, "x" * 2500, token(name) if name else {}) for path, name in callers.items()))
+    for request in forwarded(lab, "orders", since):
+        caller = callers.get(urlsplit(request.path).path)
+        names = [value for name, value in request.headers if name.lower() == "x-customer"]
+        assert names == ([caller] if caller else []), (
+            f"{customer}, {claimed} and a stranger sent slow POSTs at once. With the one from {caller or 'the stranger'}, "
+            f"orders received the names {names}, expected {caller or 'none'}"
+        )
 
 
 @pytest.mark.points(2)
@@ -332,7 +347,7 @@ def expect_headers(lab, method, path, service, body=None):
             lab.hint(HOP_BY_HOP)
             assert "idle" not in got.lower(), f"the app received Connection: {got}, expected the gateway's own"
         elif name.lower() not in ("content-encoding", "content-length", "date", "server", "transfer-encoding"):
-            lab.hint("Return the service's end-to-end headers, whatever the status: `Response(..., headers=...)`.")
+            lab.hint("Return the service's end-to-end headers, whatever the status or body: `Response(..., headers=...)`.")
             # Starlette adds a charset to the type of a text.
             assert got.removesuffix("; charset=utf-8") == value.removesuffix("; charset=utf-8"), (
                 f"{service} answered {asked} with {name}: {value}, and the app received {got}, expected the same"
