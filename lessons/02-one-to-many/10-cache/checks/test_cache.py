@@ -40,6 +40,10 @@ def test_shared(lab, draw):
         for replica in (ONE, TWO):
             expect_status(lab, replica, f"/products/{name}", 404, "the catalogue has no such product")
 
+    lab.hint("The catalogue tells these names apart, so the cache must too. Put the name into the key unchanged.")
+    for name in (draw.choice(("Teapot", "TEAPOT", "Cup", "CUP")), "teapot%20"):
+        expect_status(lab, ONE, f"/products/{name}", 404, "only teapot and cup, spelt exactly so, had been cached")
+
     lab.hint("Store nothing if `load` raises an exception, and let that exception reach FastAPI.")
     with lab.fault("http_abort", httpStatus=500, from_="orders", to="catalogue"):
         expect_status(lab, ONE, KETTLE, 503, "the catalogue was failing, and the kettle was not cached")
