@@ -203,13 +203,13 @@ def test_without_redis(lab):
 def expect_policy(lab):
     when = "Redis was failing"
     for replica in REPLICAS:
-        for path, status in ((TEAPOT, 200), (VOUCHER, 503), (WRONG_VOUCHER, 503)):
+        for path, status in ((TEAPOT, 200), (TEAPOT, 200), (VOUCHER, 503), (WRONG_VOUCHER, 503)):
             lab.hint(POLICY)
             before = mentions(lab)
             response = expect(lab, "tearoom", path, status, when, replica)
             lab.hint("Give the client timeouts of 0.2 s, and do not retry.")
             assert response.elapsed <= 1, f"{when}, and GET {path} took {response.elapsed:.1f} s, expected at most 1 s"
-            lab.hint("Do not hide the failure from your colleagues. In both dependencies, log a line that mentions Redis.")
+            lab.hint("Do not hide the failure. In both dependencies, log a line that mentions Redis, for every request.")
             assert mentions(lab) > before, f"{when}, and orders logged nothing about it for GET {path}, expected a warning"
     lab.hint("Failing open skips the limit, but not authentication.")
     expect(lab, None, TEAPOT, 401, f"{when}, the caller had no API key")
