@@ -78,11 +78,17 @@ def test_closed(lab):
 @pytest.mark.hint(COUNT + " A 503 is a failure, and so is no response at all.")
 def test_stops_calling(lab):
     """After five failures in ten calls, orders stops calling payments for five seconds"""
+    # This call is still waiting for its retry when the others open the breaker.
+    mood(lab, status=503, retry_after=1)
+    lab.get(ORDER, timeout=0.05)
     open_breaker(lab)
+    opened = lab.now
     expect_rejected(lab, "payments had just failed twenty calls")
     with lab.fault("clock_jump", offset=60_000, to="orders"):
         lab.hint("Setting the system clock must not affect the breaker. Use `time.monotonic()`, not `time.time()`.")
         expect_rejected(lab, "payments had just failed twenty calls, and the clock was set forward by a minute")
+    lab.sleep(1.2)
+    late_retries = len(requests(lab, opened))
     start_afresh(lab)
     lab.burst(ORDER, times=5)
     since = lab.now
@@ -114,16 +120,19 @@ def test_stops_calling(lab):
     sent = len(requests(lab, since))
     since = lab.now
     lab.get(ORDER)
-    # A breaker around the retries has counted only two failures so far, and is rightly still closed.
+    lab.hint(
+        "A call kept retrying after the breaker had opened. Check `allows_call` inside the loop, before each attempt."
+    )
+    # A breaker that counts whole calls has seen only two failures so far, and is rightly still closed.
     if not requests(lab, since):
-        lab.hint(
-            "A call kept retrying after the breaker had opened. Check `allows_call` inside the loop, before each "
-            "attempt."
-        )
         assert sent <= 5, (
             f"five failed attempts had opened the breaker, and orders sent payments {counted(sent - 5)} more for "
             "the same call, expected none"
         )
+    assert late_retries == 0, (
+        "a call was waiting 1 s to retry when twenty others opened the breaker, and orders then sent payments "
+        f"{counted(late_retries)}, expected none"
+    )
 
 
 @pytest.mark.points(2)
