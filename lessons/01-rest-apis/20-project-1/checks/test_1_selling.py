@@ -145,6 +145,15 @@ def test_orders(lab, draw):
     for order_id, expected in accepted.items():
         expect_fields(by_id.get(order_id), expected, f"order {order_id} in the list")
     expect(lab.get(f"{API}/orders/{draw.word()}", MIA), 404)
+    lab.hint(SEATS)
+    # One more than the largest page of concerts holds.
+    for _ in range(6):
+        rush = lab.burst(f"{API}/orders", times=8, method="POST", json=new_order(1, name), headers=MIA)
+        for response in rush:
+            id_of(response, "eight orders for free seats arrived at once")
+    lab.hint("`GET /orders` has no pages and no limit. It lists all of the caller's orders.")
+    count = len(orders_of(lab))
+    assert count == 51, f"mia had 51 orders, and GET /orders listed {count}, expected 51"
 
 
 @pytest.mark.points(2)

@@ -1,0 +1,2 @@
+fails: [test_orders]
+hint: no pages and no limit
