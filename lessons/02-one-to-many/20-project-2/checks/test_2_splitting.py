@@ -1,5 +1,7 @@
 """Milestone 2: payment, and a selling side that can fail alone. Payment may happen in the request or after it."""
 
+import re
+
 import pytest
 from audience import (
     API, BEN, MIA, add_concert, add_drawn_concert, buy, expect, expect_fields, id_of, listed, new_order, order,
@@ -13,6 +15,11 @@ RELEASE = "A declined order gives its seats back, once. Do that in the transacti
 UNKNOWN = (
     "Only a 201 means paid, and only a 402 means declined. After anything else, keep the order and its seats "
     "reserved, and still return a 201."
+)
+SILENT = "Give the call to the provider a timeout, and let api wait longer than that for the selling side."
+REPEATED = (
+    "A call without a response may have moved the money. Leave the order reserved, or send the same "
+    "`Idempotency-Key` with every attempt."
 )
 TOGETHER = (
     "One order waits for another. Do not block the event loop or hold a lock while you call the provider. A worker "
@@ -70,12 +77,17 @@ def test_provider_fails(lab, draw):
     statuses = (draw.choice((500, 502, 503, 504)), draw.choice((400, 401, 403, 404, 409, 422)), 429)
     faults = {f"the provider returned {status}": {"type": "http_abort", "httpStatus": status} for status in statuses}
     faults["the provider refused connections"] = {"type": "down"}
+    # In these two, the provider does charge the card.
+    faults["the provider's responses broke off"] = {"type": "limit_data", "bytes": 1, "direction": "downstream"}
+    faults["the provider's responses were lost"] = {"type": "timeout", "timeout": 0, "direction": "downstream"}
+    placed = {}
     for story, fault in faults.items():
         seats = draw.integer(1, 6)
         concert = add_drawn_concert(lab, draw, seats)["id"]
-        lab.hint(UNKNOWN)
+        lab.hint(f"{UNKNOWN} {SILENT}" if fault["type"] == "timeout" else UNKNOWN)
         with lab.fault(**fault, to="payments"):
             name = buy(lab, story=story, concert=concert, quantity=seats)
+            placed[name] = story
             lab.sleep(3)
             expect_status(lab, name, "reserved", story, within=0)
             refused = order(lab, BEN, concert=concert, quantity=1)
@@ -85,6 +97,10 @@ def test_provider_fails(lab, draw):
     name = buy(lab)
     lab.hint(PAY)
     expect_status(lab, name, "paid", "the provider had recovered, and a customer ordered", within=30)
+    lab.hint(REPEATED)
+    for name, story in reversed(placed.items()):
+        count = len(charges(lab, name))
+        assert count <= 1, f"{story}, and order {name} was charged {count} times, expected at most once"
 
 
 @pytest.mark.points(2)
@@ -128,9 +144,16 @@ def test_browsing_survives(lab):
     found = [entry.get("id") for entry in listed(expect(lab.get(f"{API}/concerts"), 200, story), "concerts")]
     assert found == [folk["id"], jazz["id"]], f"{story}, and GET /concerts listed {found}, expected folk and jazz"
     lab.hint(GATEWAY)
+    # A name with a port, or an IP address. A name alone may be an ordinary word, such as "orders".
+    address = re.compile(rf"\b(({'|'.join(map(re.escape, selling))})(-\d+)?:\d+|\d+(\.\d+){{3}})\b")
     for response in (order(lab), lab.get(f"{API}/orders", MIA), lab.get(f"{API}/orders/{name}", MIA)):
         # A design that keeps a copy of the orders may go on showing them.
         expect(response, UNAVAILABLE + (200,) * (response.method == "GET"), story)
+        revealed = not response.ok and address.search(response.text)
+        assert not revealed, (
+            f"{story}, and {response.method} {response.url.removeprefix(API)} got {response.summary}, "
+            f"expected it without the internal address {revealed[0]}"
+        )
     lab.assert_no_leak()
     start_again(lab, selling)
     expect(lab.get(f"{API}/orders/{name}", MIA), 200, f"{story} and restarted")

@@ -1,0 +1,2 @@
+fails: [test_browsing_survives]
+hint: without their details

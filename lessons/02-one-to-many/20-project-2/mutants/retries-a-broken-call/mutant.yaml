@@ -1,0 +1,2 @@
+fails: [test_provider_fails]
+hint: may have moved the money
