@@ -15,6 +15,10 @@ OUTBOX = (
     "only after Kafka has confirmed it."
 )
 RETRY = "Check the mail provider's status, and retry after any failure before you go on to the next message."
+PERSIST = "Even a 4xx is temporary here. Never give up, and cap the pause between attempts well below 60 s."
+MEANWHILE = (
+    "Orders are paid while you wait for Kafka. Mark or delete only the events that it has confirmed, each by its ID."
+)
 COMMIT = "Turn off automatic commits. Commit an offset only after the email is sent, or stored for sending."
 
 
@@ -50,6 +54,16 @@ def test_announces_paid_orders(lab, draw):
             assert not messages(lab, other), f"an order was {status}, and {TOPIC} had a message for it, expected none"
     count = len(messages(lab, name))
     assert count == 1, f"Kafka had not failed, and {TOPIC} had {count} messages for one order, expected one"
+    story = "five orders were paid one after another, while Kafka took 1.5 s to respond"
+    names = []
+    lab.hint(SELL)
+    with lab.fault("slow_broker", delay=1500, to="kafka"):
+        for _ in range(5):
+            names.append(buy(lab, story=story))
+            lab.sleep(0.5)
+    for name in names:
+        lab.hint(MEANWHILE)
+        expect_event(lab, name, story, CATCH_UP)
 
 
 @pytest.mark.points(2)
@@ -57,15 +71,19 @@ def test_sends_tickets(lab, draw):
     """Each order in the topic gets one email, whoever published it and however often"""
     sold = {warm_up(lab): ("mia", "jazz", 2)}
     repeated, single = draw.id("box-"), draw.id("box-")
-    for name in (repeated, single):
-        sold[name] = draw.word(), add_drawn_concert(lab, draw)["id"], draw.integer(1, 6)
+    quantities = draw.shuffled([draw.integer(1, 6), draw.integer(7, 100)])
+    for name, quantity in zip((repeated, single), quantities):
+        sold[name] = draw.word(), add_drawn_concert(lab, draw)["id"], quantity
     further = {draw.word(): draw.integer(1, 9)}
     for name in draw.shuffled([repeated, repeated, single]):
         customer, concert, quantity = sold[name]
         event = {"order": name, "customer": customer, "concert": concert, "quantity": quantity, **further}
         lab.publish("kafka", TOPIC, json=event, key=name)
-    story = f"the box office published {repeated} twice, and {single} once"
-    lab.hint(f"{CONSUME} The box office's orders are not in your database, so use what the message says.")
+    story = f"the box office published {repeated} twice and {single} once, with the quantities {quantities}"
+    lab.hint(
+        f"{CONSUME} The box office's orders are not in your database, and may have more than six tickets, so use "
+        "what the message says."
+    )
     for name in (single, repeated):
         expect_tickets(lab, name, story, PROMPTLY)
     lab.sleep(3)
@@ -114,11 +132,21 @@ def test_mail_trouble(lab):
     """Tickets are sent once, through the mail provider's failures and a crash"""
     warm_up(lab)
     lab.hint(SELL)
+    began = lab.now
     with lab.fault("http_abort", httpStatus=503, to="mail"):
         name = paid_order(lab, "the mail provider returned 503, and a customer ordered")
         lab.sleep(20)
-    lab.hint(RETRY)
-    expect_tickets(lab, name, "the mail provider returned 503 for 20 s, and recovered", CATCH_UP)
+    for status in (429, 404, 422):
+        with lab.fault("http_abort", httpStatus=status, to="mail"):
+            lab.sleep(15)
+    # The outage ends just after an attempt. By now, a pause that keeps doubling is longer than CATCH_UP.
+    with lab.fault("http_abort", httpStatus=400, to="mail"):
+        since = lab.now
+        lab.wait(lambda: lab.events("http.request", to="mail", since=since), within=70, every=1)
+        lab.sleep(2)
+    story = f"the mail provider returned 503, 429, 404, 422 and 400 for {lab.now - began:.0f} s in all, and recovered"
+    lab.hint(f"{RETRY} {PERSIST}")
+    expect_tickets(lab, name, story, CATCH_UP)
     lab.hint(SELL)
     with lab.fault("down", to="mail"):
         name = paid_order(lab, "the mail provider was down, and a customer ordered")

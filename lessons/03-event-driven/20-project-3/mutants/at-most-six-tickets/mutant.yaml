@@ -1,0 +1,2 @@
+fails: [test_sends_tickets]
+hint: more than six tickets

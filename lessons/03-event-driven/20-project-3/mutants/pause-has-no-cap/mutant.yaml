@@ -1,0 +1,2 @@
+fails: [test_mail_trouble]
+hint: cap the pause
