@@ -55,7 +55,11 @@ async def predict(order: dict) -> int | None:
         if failed:
             logging.warning("no prediction: %s %.99s", response, response.text)
     except (
-        TimeoutError, httpx2.HTTPError, ValueError, KeyError, TypeError
+        TimeoutError,
+        httpx2.HTTPError,
+        ValueError,
+        KeyError,
+        TypeError,
     ) as error:
         logging.warning("no prediction: %r", error)
         failed = True
