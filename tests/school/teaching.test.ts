@@ -123,6 +123,9 @@ it('[SC24] gives the instructor the code, with the withheld checks for a submiss
   const { code, gradedWith } = await replay(submission)
   expect(code.edits).toEqual({ 'orders/notes.txt': submission })
   expect(Object.keys(gradedWith!.checks)).toContainEqual(expect.stringContaining('checks/withheld/'))
+  // [G36]
+  const onUnseenData = await addGraded(test, id, learner, { checks: [{ ...FAILED, seed: 123_456_789 }] })
+  expect((await replay(onUnseenData)).gradedWith!.seeds).toEqual([...gradedWith!.seeds, 123_456_789])
 })
 
 it('[SC25] dates, extensions, overrides and excuses change the grade at once', async () => {

@@ -76,11 +76,13 @@ export const REPLAY_ROUTE = route({
     if (found === undefined) throw notFound('submission')
     const variant = variantFor(graded, found.files)
     const { start, checks } = variant.lesson
+    // [G36] A check may have failed only on data from a seed that the lesson does not have.
+    const failedOn = found.grade!.checks.filter(({ outcome }) => outcome === 'failed').map(({ seed }) => seed)
     return {
       ...workOfSubmission(found),
       learner,
       code: { start: digestOf(start), edits: editsOf(start, withCurrentStarter(variant, found.files)) },
-      gradedWith: { checks, seeds: variant.seeds },
+      gradedWith: { checks, seeds: [...new Set([...variant.seeds, ...failedOn])] },
     }
   },
 })
