@@ -42,7 +42,7 @@ Model = Callable[[Any, Request], object]
 
 
 @dataclass(frozen=True)
-class Expected:
+class _Expected:
     statuses: tuple[int, ...]
     body: object
     reason: str
@@ -77,15 +77,19 @@ def compare(lab: Any, model: Model, state: object, steps: Iterable[tuple | list[
         ]
         states = []
         for after, expected in outcomes:
-            if all(map(Expected.allows, expected, responses)) and after not in states:
+            if _agreeing(expected, responses) == len(responses) and after not in states:
                 states.append(after)
         if not states:
-            _, closest = max(outcomes, key=lambda one: sum(map(Expected.allows, one[1], responses)))
+            _, closest = max(outcomes, key=lambda one: _agreeing(one[1], responses))
             raise AssertionError(_difference(requests, responses, closest, before))
         all_responses += responses
         if requests[0].method.upper() != "GET" or len(requests) > 1:
             before = f"after {_sent(requests)}"
     return all_responses
+
+
+def _agreeing(expected: list[_Expected], responses: list[Response]) -> int:
+    return sum(one.allows(response) for one, response in zip(expected, responses, strict=True))
 
 
 def _requests_of(step: tuple | list[tuple]) -> list[Request]:
@@ -101,7 +105,7 @@ def _requests_of(step: tuple | list[tuple]) -> list[Request]:
 
 def _predict(
     model: Model, state: object, requests: list[Request], order: Sequence[int]
-) -> tuple[object, list[Expected]]:
+) -> tuple[object, list[_Expected]]:
     """Returns the state after the requests are handled in this order, and what each should get."""
     __tracebackhide__ = True
     after = copy.deepcopy(state)
@@ -116,7 +120,7 @@ def _predict(
     return after, [expected[place] for place in range(len(requests))]
 
 
-def _expected_of(returned: object, request: Request) -> Expected:
+def _expected_of(returned: object, request: Request) -> _Expected:
     __tracebackhide__ = True
     status, *rest = returned if isinstance(returned, tuple) and returned else (returned,)
     statuses = sorted(status) if isinstance(status, (set, frozenset)) else [status]
@@ -125,15 +129,19 @@ def _expected_of(returned: object, request: Request) -> Expected:
     numbers = tuple(one for one in statuses if isinstance(one, int))
     if not numbers or len(numbers) != len(statuses) or len(bodies[:1] + reasons[:1]) != len(rest):
         raise LabError(f"lab.compare(): the model returned {returned!r} for {request}; {FORMS}")
-    return Expected(numbers, bodies[0] if bodies else None, "".join(reasons))
+    return _Expected(numbers, bodies[0] if bodies else None, "".join(reasons))
 
 
 def _contains(found: object, expected: object) -> bool:
     """Whether two JSON values are equal, apart from further keys in the objects of `found`."""
     if isinstance(expected, dict):
-        return isinstance(found, dict) and all(key in found and _contains(found[key], expected[key]) for key in expected)
+        return isinstance(found, dict) and all(
+            key in found and _contains(found[key], expected[key]) for key in expected
+        )
     if isinstance(expected, list):
-        return isinstance(found, list) and len(found) == len(expected) and all(map(_contains, found, expected))
+        if not isinstance(found, list) or len(found) != len(expected):
+            return False
+        return all(_contains(*pair) for pair in zip(found, expected, strict=True))
     return expected == found
 
 
@@ -145,7 +153,7 @@ def _sent(requests: list[Request]) -> str:
     return f"{' and '.join(map(str, requests))}, sent at once"
 
 
-def _difference(requests: list[Request], responses: list[Response], expected: list[Expected], before: str) -> str:
+def _difference(requests: list[Request], responses: list[Response], expected: list[_Expected], before: str) -> str:
     wrong = next(one for one, response in zip(expected, responses, strict=True) if not one.allows(response))
     context = f"{wrong.reason}, and " if wrong.reason else f"{before}, " if before else ""
     if len(requests) == 1:

@@ -8,6 +8,8 @@ import { loadLesson, loadLessons } from '../../../src/course/lesson/load.ts'
 import { outlineOf } from '../../../src/course/lesson/outline.ts'
 import { lesson } from '../../cli/course.ts'
 import { folder } from '../../cli/faultline.ts'
+import { EditionArchive } from '../../../src/course/lesson/edition-archive.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
 
 const made: ReturnType<typeof folder>[] = []
 afterEach(() => made.splice(0).forEach((one) => one.remove()))
@@ -59,7 +61,7 @@ describe('[D8] the parts of a course.yaml', () => {
   })
 
   it('change titles and openings, and leave the rest of a lesson as it is', async () => {
-    const loaded = await loadLessons(courseOf(MIXED, MINE))
+    const loaded = await loadLessons(courseOf(`edition: ${new EditionArchive(ROOT).latest}\n${MIXED}`, MINE))
     expect(loaded.flatMap(({ problems }) => problems)).toEqual([])
     expect(loaded.map(({ lesson }) => lesson.part.title)).toEqual([
       'Observability',
