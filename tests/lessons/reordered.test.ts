@@ -58,7 +58,7 @@ function sitting(lesson: SittingLesson, isSolved: boolean): Files {
   const plan = planOf(lesson, { seed: 1 })
   const { mailed, solution } = plan.tasks[0]!
   const commands = isSolved ? deploying(plan, [{ t: mailed + 5 * SECOND, hunks: solution }]) : []
-  return { [SITTING_FILE]: JSON.stringify(recordOf(plan, { handedIn: mailed + 20 * SECOND, commands })) }
+  return { [SITTING_FILE]: JSON.stringify(recordOf(plan, { handedIn: mailed + 20 * SECOND, commands }, lesson.id)) }
 }
 
 async function compareSittings(graded: GradedLesson, lesson: SittingLesson): Promise<void> {
