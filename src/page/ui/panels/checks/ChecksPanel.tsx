@@ -112,7 +112,7 @@ export function ChecksPanel() {
         >
           <InlineCode text={isOwn && failure.title === CHECKS_BROKEN ? ownHelp(failure.detail) : failure.help} />
         </EmptyState>
-        <pre className={styles.explanation} tabIndex={0}>
+        <pre className={styles.explanation} data-wraps tabIndex={0}>
           {isOwn ? <TextWithLinks text={failure.detail} /> : withManualLinks(failure.detail)}
         </pre>
         {order.length > 0 && list}
