@@ -152,6 +152,8 @@ it('[D8] has its own order in a site and for a learning platform, and a version 
   expect((await siteCourse(reversed)).notes).toEqual([
     expect.stringMatching(/links to them are plain text:\n {2}02-one-to-many\/05-blocking-the-loop/),
     '04-resilience/02-retries comes before what it builds on: 04-resilience/01-timeouts.',
+    // A course that names no edition has the first.
+    expect.stringMatching(/^There is a newer edition of 2 built-in lessons/),
   ])
 })
 

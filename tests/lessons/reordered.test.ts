@@ -75,7 +75,8 @@ const ids = fs
   .sort()
 
 describe('[G38] a verdict depends only on files and seed', () => {
-  it.each(ids)('%s', { timeout: 1_400_000 }, async (id) => {
+  // A milestone takes minutes, so it is named without its part, and gets a job of its own.
+  it.each(ids.map((id) => [id.replace(/.*\/20-/, ''), id]))('%s', { timeout: 1_400_000 }, async (_, id) => {
     const course = await gradedLessons(ROOT, path.join(ROOT, 'lessons', id))
     const graded = (await course.with(NOTHING_WITHHELD)).get(id)!
     if (isSitting(graded.lesson)) await compareSittings(graded, graded.lesson)

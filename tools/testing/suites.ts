@@ -56,7 +56,11 @@ const walks = (part: string): Suite => ({
 export const SUITES: Suite[] = [
   { name: 'solutions', files: ['tests/lessons/solutions.test.ts'], batches: foldersIn('lessons'), isCore: true },
   ...foldersIn('lessons').map(lessons),
-  { name: 'reordered', files: ['tests/lessons/reordered.test.ts'], batches: foldersIn('lessons') },
+  {
+    name: 'reordered',
+    files: ['tests/lessons/reordered.test.ts'],
+    batches: [...foldersIn('lessons'), ...[1, 2, 3, 4, 5, 6].map((n) => `project-${n}`)],
+  },
   {
     name: 'exam-tasks',
     files: ['tests/lessons/exam-tasks.test.ts'],
