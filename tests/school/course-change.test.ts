@@ -77,7 +77,13 @@ No grade changes.`)
     expect((await preview()).changes).toMatchObject([{ before: 11, after: 14 }])
     expect((await standing()).points).toBe(11)
     await test.json(instructor, 'POST', `${address}/application`, { id, reason: 'The check was wrong.' })
-    expect(await standing()).toEqual({ ...before, points: 14, earned: 14 })
+    expect(await standing()).toEqual({
+      ...before,
+      points: 14,
+      earned: 14,
+      isPassed: true,
+      lateNow: { days: 1, credit: 0 },
+    })
     const history = await test.json<HistoryEntry[]>(instructor, 'GET', `${inClass}/history?user=${learner.id}`)
     expect(history).toContainEqual(
       expect.objectContaining({ text: 'A submission went from 11 of 14 to 14 of 14.', reason: 'The check was wrong.' }),
@@ -130,3 +136,15 @@ it(
     expect((await plan()).grades).toEqual([])
   },
 )
+
+it('[SC6] [SC61] points that 0.1 gave by hand stay, although the first proof of the maximum fails', async () => {
+  const { id, learner, path: inClass } = await smallClass(test)
+  const { db } = test.school
+  await db.insertInto('decisions').values({ class_id: id, user_id: learner.id, lesson: LESSON, points: 7 }).execute()
+  const proved = await plan()
+  await db.deleteFrom('syllabus').execute()
+  const unproved = proved.entries.map((entry) => ({ ...entry, digest: '', pointsMax: 11 }))
+  await applyChange(test.school, { ...proved, before: null, entries: unproved })
+  await applyChange(test.school, { ...proved, before: unproved })
+  expect(await test.json(learner, 'GET', `${inClass}/standings`)).toMatchObject([{ points: 7, pointsMax: 14 }])
+})

@@ -104,12 +104,13 @@ export async function applyChange(school: School, change: CourseChange): Promise
     if (JSON.stringify(await recordedSyllabus(db)) === json) return
     await db.deleteFrom('syllabus').execute()
     await db.insertInto('syllabus').values({ lessons: json }).execute()
-    if (before === null)
-      for (const { id, pointsMax } of entries)
-        await db.updateTable('decisions').set({ points_max: pointsMax }).where('lesson', '=', id).execute()
     const digests = [...school.course.lessons.values()].map(({ digest }) => digest)
     await db.deleteFrom('regrades').where('applied_at', 'is', null).where('digest', 'not in', digests).execute()
     for (const { id, from } of lessons) if (id !== from) await moveRecords(db, from, id)
+    // Release 0.1 did not record out of how many points were given by hand. The first maximum that is proved counts.
+    const unscaled = db.updateTable('decisions').where('points_max', 'is', null)
+    for (const { id, pointsMax, digest } of entries)
+      if (digest !== '') await unscaled.set({ points_max: pointsMax }).where('lesson', '=', id).execute()
 
     const ofLessons = classes.flatMap(({ id: class_id }) =>
       lessons.map(({ id, sentences }): ClassEvent => ({
