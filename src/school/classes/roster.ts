@@ -61,12 +61,12 @@ export async function placeFor(db: Db, classId: string, { id, name, studentId }:
 
 /** Gives a new learner their place on the roster, or refuses them. `db` is the transaction that enrols them. */
 export async function takePlace(db: Db, classId: string, joiner: Joiner): Promise<void> {
-  await lockRoster(db, classId)
+  await lockClass(db, classId)
   const place = await placeFor(db, classId, joiner)
   if (place !== null)
     await db.updateTable('roster_entries').set({ user_id: joiner.id }).where('id', '=', place).execute()
 }
 
-/** Makes the transactions that change a class's roster take turns. */
-export const lockRoster = (db: Db, classId: string): Promise<unknown> =>
+/** Makes the transactions that change a class's roster or its rules take turns. */
+export const lockClass = (db: Db, classId: string): Promise<unknown> =>
   db.selectFrom('classes').select('id').where('id', '=', classId).forNoKeyUpdate().execute()

@@ -1,11 +1,10 @@
 import * as z from 'zod/mini'
 import type { Invitation } from '../../contract/school.ts'
 import { accountOf } from '../accounts/sessions.ts'
-import { nameField } from '../http/fields.ts'
+import { nameField, timeZoneField } from '../http/fields.ts'
 import { HttpError, route } from '../http/route.ts'
 import { accept, codeField, enrol, invitationOf, invite, openClasses, studentIdField } from './invitations.ts'
 import type { ClassSettings } from '../../contract/school-teach.ts'
-import { isTimeZone } from '../../lib/time-zone.ts'
 import { copyRules } from './copy.ts'
 import { membersOf } from './learners.ts'
 import { entriesOf } from './roster.ts'
@@ -83,10 +82,7 @@ export const CLASS_ROUTES = [
     body: z.object({
       name: nameField,
       days: z.int(DAYS).check(z.minimum(0, DAYS), z.maximum(3650, DAYS)),
-      timeZone: z._default(
-        z.nullable(z.string().check(z.refine(isTimeZone, 'The school does not know this time zone.'))),
-        null,
-      ),
+      timeZone: z._default(timeZoneField, null),
     }),
     handle: ({ school, inClass: { id: from }, caller, body: { name, days, timeZone } }) =>
       school.db.transaction().execute(async (db) => {

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini'
 import { LIMITS } from '../limits.ts'
+import { isTimeZone } from '../../lib/time-zone.ts'
 
 /** The name of a person or a class: one line, without characters that change the direction of the text around it. */
 export const nameField = z
@@ -31,6 +32,9 @@ export const offsetOf = (request: Request): number => Number(/^\d{1,6}$/.exec(qu
 
 const YEARS = 'Choose a date between the years 2000 and 2999.'
 export const timeField = z.nullable(z.int().check(z.minimum(Date.UTC(2000, 0), YEARS), z.lt(Date.UTC(3000, 0), YEARS)))
+export const timeZoneField = z.nullable(
+  z.string().check(z.refine(isTimeZone, 'The school does not know this time zone.')),
+)
 export const dateOf = (at: number | null): Date | null => (at === null ? null : new Date(at))
 
 const MINUTES = 'Extra time is a whole number of minutes, from 0 to 600.'
@@ -43,3 +47,10 @@ export const nameFrom = (text: string | null | undefined): string =>
     .trim()
     .slice(0, LIMITS.name)
     .toWellFormed()
+
+/** Whether the school may send secrets to this address. */
+export function isSecure(text: string): boolean {
+  const url = URL.parse(text)
+  if (url === null || url.username !== '' || url.password !== '') return false
+  return url.protocol === 'https:' || (url.protocol === 'http:' && ['localhost', '127.0.0.1'].includes(url.hostname))
+}

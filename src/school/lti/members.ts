@@ -1,5 +1,5 @@
 import type { Role } from '../../contract/school.ts'
-import { lockRoster } from '../classes/roster.ts'
+import { lockClass } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
 import type { School } from '../school.ts'
@@ -25,7 +25,7 @@ export async function admitMember(
   class_id: string,
   member: Membership,
 ): Promise<{ user: string; changed: string[] }> {
-  await lockRoster(db, class_id)
+  await lockClass(db, class_id)
   const { id: user, name, isRenamed } = await accountFor(db, member, school.now())
   const classes = await db.selectFrom('members').select(['class_id', 'role']).where('user_id', '=', user).execute()
   const before = classes.find((one) => one.class_id === class_id)?.role

@@ -3,6 +3,7 @@ import type { Registration } from '../../contract/school-lti.ts'
 import type { Db } from '../database/tables.ts'
 import { idIn, route } from '../http/route.ts'
 import type { Platform } from './tables.ts'
+import { isSecure } from '../http/fields.ts'
 
 export const platformOf = (db: Db, id: string): Promise<Platform> =>
   db.selectFrom('lti_platforms').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
@@ -14,12 +15,6 @@ export const platformOf = (db: Db, id: string): Promise<Platform> =>
 export const realmOf = ({ issuer, keys_url }: Platform): string => `${issuer} ${new URL(keys_url).origin}`
 
 export const sitesOf = (site: string): string[] => site.split(/[\s,]+/).filter((one) => one !== '')
-
-function isSecure(text: string): boolean {
-  const url = URL.parse(text)
-  if (url === null || url.username !== '' || url.password !== '') return false
-  return url.protocol === 'https:' || (url.protocol === 'http:' && ['localhost', '127.0.0.1'].includes(url.hostname))
-}
 
 const text = z.string().check(z.trim(), z.regex(/^[ -~]{1,2000}$/, 'Fill in every field, as the platform shows it.'))
 const HTTPS = 'Each address must begin with https://.'

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import { filesSchema, textOf, type Files } from '../../contract/files.ts'
+import { filesSchema, type Files } from '../../contract/files.ts'
 import { servicesIn } from '../../contract/folder.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
@@ -9,6 +9,7 @@ import { shownToLearner } from './result-for-learner.ts'
 import { explainedIn, explainedOf } from '../grades/standings.ts'
 import { submit } from './enqueue.ts'
 import { ownStanding } from './own-standing.ts'
+import { sittingIn } from '../../grading/sitting.ts'
 
 const ownSubmissions = ({ school, inClass, caller }: Call<'member'>) =>
   school.db
@@ -22,19 +23,11 @@ async function refuseIfNotOpen({ school, inClass, caller, arrivedAt }: Call<'mem
   if (inClass.role !== 'learner') return
   const { standing, written } = await explainedIn(school, inClass.id, caller.id, lesson)
   if (arrivedAt < (standing.opens ?? 0)) throw new HttpError(409, 'This lesson has not opened yet in your class.')
-  if (written.seed !== undefined && seedOf(files) !== written.seed)
+  if (written.seed !== undefined && sittingIn(files)?.seed !== written.seed)
     throw new HttpError(
       422,
       `Your instructor has given you the seed ${written.seed}. Hand in a sitting with that seed.`,
     )
-}
-
-function seedOf(files: Files): unknown {
-  try {
-    return (JSON.parse(textOf(files, SITTING_FILE) ?? '') as { seed?: unknown }).seed
-  } catch {
-    return undefined
-  }
 }
 
 /** A member's own submissions and grades. */

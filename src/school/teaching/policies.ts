@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
 import type { ClassPolicies, Policy } from '../../contract/school-teach.ts'
-import { isTimeZone } from '../../lib/time-zone.ts'
 import type { SyllabusEntry } from '../course/entry.ts'
 import type { Db } from '../database/tables.ts'
 import { grantExtraTime } from '../exams/extra-time.ts'
 import { standingsChanged } from '../grades/changes.ts'
 import { policiesOf } from '../grades/rules.ts'
-import { dateOf, extraMinutesField, reasonField, timeField } from '../http/fields.ts'
+import { dateOf, extraMinutesField, reasonField, timeField, timeZoneField } from '../http/fields.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { entryIn } from './lookup.ts'
+import { lockClass } from '../classes/roster.ts'
 
 const SHARES = 'A percentage is from 0 to 100.'
 const share = z.number().check(z.minimum(0, SHARES), z.maximum(1, SHARES))
@@ -20,7 +20,7 @@ const ATTEMPTS = 'Allow from 1 to 1000 attempts, or leave the field empty.'
 const policySchema = z.object({
   opens: z.optional(timeField),
   due: timeField,
-  timeZone: z.optional(z.nullable(z.string().check(z.refine(isTimeZone, 'The school does not know this time zone.')))),
+  timeZone: z.optional(timeZoneField),
   late: share,
   penaltyPerDay: share,
   attempts: z.nullable(z.int(ATTEMPTS).check(z.minimum(1, ATTEMPTS), z.maximum(1000, ATTEMPTS))),
@@ -51,7 +51,7 @@ export async function recordPolicies(
   by: { class_id: string; author_id: string | null; reason: string },
   changes: readonly PolicyChange[],
 ): Promise<void> {
-  await db.selectFrom('classes').select('id').where('id', '=', by.class_id).forNoKeyUpdate().execute()
+  await lockClass(db, by.class_id)
   const policyFor = await policiesOf(db, by.class_id)
   for (const { lesson, policy, follows } of changes) {
     const { isOwn, revision, ...present } = policyFor(lesson)

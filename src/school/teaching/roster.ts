@@ -4,7 +4,7 @@ import { UsageError } from '../../contract/usage-error.ts'
 import { learnersOf } from '../classes/learners.ts'
 import { matchRoster } from '../classes/match-roster.ts'
 import { readRoster } from '../classes/read-roster.ts'
-import { allEntriesOf, lockRoster } from '../classes/roster.ts'
+import { allEntriesOf, lockClass } from '../classes/roster.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
 import { nameField } from '../http/fields.ts'
@@ -28,7 +28,7 @@ export const ROSTER_ROUTES = [
         },
       )
       return school.db.transaction().execute(async (db) => {
-        await lockRoster(db, class_id)
+        await lockClass(db, class_id)
         const old = await allEntriesOf(db, class_id).select('user_id').execute()
         const { entries, ...change } = matchRoster(people, old, await learnersOf(db, class_id))
         if (!body.isPreview) {
@@ -61,7 +61,7 @@ export const ROSTER_ROUTES = [
       } = call
       const learner = await learnerIn(call)
       await school.db.transaction().execute(async (db) => {
-        await lockRoster(db, class_id)
+        await lockClass(db, class_id)
         const entries = await allEntriesOf(db, class_id).select('user_id').execute()
         const [present, wanted] = [
           entries.find((one) => one.user_id === learner.id),

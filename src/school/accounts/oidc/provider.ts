@@ -1,14 +1,10 @@
 import * as z from 'zod/mini'
 import type { Provider } from '../../../contract/school-accounts.ts'
-import { nameField } from '../../http/fields.ts'
+import { nameField, isSecure } from '../../http/fields.ts'
 import { HttpError, route } from '../../http/route.ts'
 import { issuerOf, reasonOf } from './client.ts'
 
-function isIssuer(text: string): boolean {
-  const url = URL.parse(text)
-  if (url === null || url.username + url.password + url.search + url.hash !== '') return false
-  return url.protocol === 'https:' || (url.protocol === 'http:' && ['localhost', '127.0.0.1'].includes(url.hostname))
-}
+const isIssuer = (text: string): boolean => isSecure(text) && !/[?#]/.test(text)
 
 const line = (what: string) =>
   z.string().check(z.trim(), z.regex(/^[ -~]{0,2000}$/, `The ${what} can have only printable ASCII characters.`))

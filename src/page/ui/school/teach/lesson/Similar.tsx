@@ -13,7 +13,7 @@ import { Program } from './Program.tsx'
 
 const PAIRS = 10
 const CAUTION =
-  'Similarity is a hint, and no proof of copying: a short task has few natural solutions. Read both programs, and talk to the learners.'
+  'Similarity is a hint, not proof of copying: a short task has few natural solutions. Read both programs, and talk to the learners.'
 
 const namesOf = ({ works }: SimilarPair): string => works.map(({ learner }) => learner.name).join(' and ')
 
