@@ -147,6 +147,12 @@ const MOST = 100
 export class Grader {
   #runtime: SandboxRuntime | null = null
   #graded = 0
+  readonly #givesWay: boolean
+
+  /** `givesWay`: this process also serves people, whose requests come first. */
+  constructor({ givesWay = false } = {}) {
+    this.#givesWay = givesWay
+  }
 
   /** `files`: the submitted files. `unreadable`: why they could not be read, or ''. */
   async grade(graded: GradedLesson, files: Files, unreadable: string, limits: GradeLimits): Promise<Grade> {
@@ -186,7 +192,7 @@ export class Grader {
 
   /** After any problem, the sandbox is not used again. */
   async #run(judge: Judge, none: NoPoints, { seconds, ended }: GradeLimits): Promise<Grade> {
-    const runtime = (this.#runtime ??= createProcessRuntime({ hasGuests: true }))
+    const runtime = (this.#runtime ??= createProcessRuntime({ hasGuests: true, givesWay: this.#givesWay }))
     const late = Promise.withResolvers<Grade>()
     const stop = (): void =>
       late.resolve(

@@ -69,6 +69,26 @@ it('[SC50] [SC51] [SC57] [SC59] a school has its folder to itself, and survives 
   expect(fs.readdirSync(at('daily'))).toHaveLength(1)
 })
 
+it('[SC8] a dry run says what another course would do, and changes nothing', async () => {
+  const mistyped = faultline('serve . --data nowhere --dry-run')
+  expect([await mistyped.ended, mistyped.output]).toEqual([2, expect.stringContaining('nowhere holds no school')])
+  expect(fs.existsSync(at('nowhere'))).toBe(false)
+
+  const made = await addClass({ folder: at('tried/database') }, 1)
+  const served = faultline('serve . --data tried --port 0 --jobs 1')
+  const origin = await served.origin()
+  const resultAt = await handIn(origin, made)
+  await expect.poll(() => resultAt(origin), SLOWLY).toMatchObject(GRADED)
+  await served.stop()
+  for (const [flags, said] of [
+    ['--withheld other ', 'Its checks have changed'],
+    ['', 'Nothing has changed'],
+  ] as const) {
+    const tried = faultline(`serve . --data tried ${flags}--dry-run`)
+    expect([await tried.ended, tried.output]).toEqual([0, expect.stringContaining(said)])
+  }
+})
+
 it('[SC50] says how to name the course if a folder has none', async () => {
   const refused = faultline('serve other --data unused --port 0')
   expect([await refused.ended, refused.output]).toEqual([2, expect.stringContaining('in it: faultline serve COURSE.')])

@@ -1,3 +1,4 @@
+import fs from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
@@ -8,7 +9,7 @@ import { ownerLink } from '../../school/classes/invitations.ts'
 import { settleAll } from '../../school/exams/end.ts'
 import { MINUTE } from '../../school/limits.ts'
 import { startPassback } from '../../school/lti/passback.ts'
-import { databaseOf, databaseUrl, lockDataFolder } from '../../school/ops/data-folder.ts'
+import { databaseOf, databaseUrl, embeddedIn, lockDataFolder } from '../../school/ops/data-folder.ts'
 import { createLog } from '../../school/ops/log.ts'
 import { repeat } from '../../school/ops/periodic-task.ts'
 import { claimCourse, CONFIRM_MS, courseDigest, isServed } from '../../school/ops/served-course.ts'
@@ -52,6 +53,8 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   const { data, backups, jobs = defaultJobs() } = options
   if (jobs === 0 && databaseUrl() === undefined)
     throw new UsageError('with --jobs 0, nothing would be graded: workers cannot reach the embedded database.')
+  if (options.dryRun && databaseUrl() === undefined && !fs.existsSync(embeddedIn(data)))
+    throw new UsageError(`${data} holds no school to compare the course with. Name the school’s folder with --data.`)
   const course = await readSchoolCourse(folder, options.withheld)
   await using running = new AsyncDisposableStack()
   // On PostgreSQL, a dry run needs no folder, so the school can go on running.
@@ -76,7 +79,7 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
 
   // Until here, a signal ends the process at once, which is as safe as a crash.
   const interrupted = untilInterrupted()
-  if (jobs > 0) running.defer(await startGrading(school, { ...options, jobs }))
+  if (jobs > 0) running.defer(await startGrading(school, { ...options, jobs, givesWay: true }))
   running.defer(await startPassback(school))
   const server = await listen(school, { ...options, origin: options.url, site: [site] })
   running.defer(() => server.close())

@@ -1,4 +1,5 @@
 import { fork, type ChildProcess } from 'node:child_process'
+import os from 'node:os'
 import type { BootProgress, EngineMessage, HostMessage, SandboxRuntime } from '../../contract/runtime.ts'
 import type { Channel, ChannelHandlers } from '../../runtime/client/channel.ts'
 import { createRemoteRuntime } from '../../runtime/client/remote-runtime.ts'
@@ -18,6 +19,8 @@ interface ProcessRuntimeOptions {
   isBrief: boolean
   /** The sandbox has a second thread, for services that a check isolates. */
   hasGuests: boolean
+  /** The sandbox gives way to this process when the processors are busy. */
+  givesWay: boolean
   /** Called with the resident memory of the sandbox's process, in bytes, just before a run or a check ends. */
   onMemory(bytes: number): void
 }
@@ -30,6 +33,9 @@ const TIMEOUT_SECONDS = 120
 /** Replaces Node's own message, which is a native stack trace. */
 const OUT_OF_MEMORY = `the sandbox ran out of memory (${HEAP} MB). It keeps everything that clients have sent and, in checks, the whole log. Start it again, and send less, or for a shorter time.`
 
+/** Linux gives such a process about a fifth of the time of one that competes with it. */
+const NICENESS = 7
+
 const NEVER_FINISHED = 'some code never finished'
 
 /** Whether a sandbox has ended because the code in it used up its memory or its time, not because of the machine. */
@@ -41,13 +47,14 @@ export function createProcessRuntime({
   frame,
   isBrief = false,
   hasGuests = false,
+  givesWay = false,
   onMemory = () => {},
 }: Partial<ProcessRuntimeOptions> = {}): SandboxRuntime {
   const args = hasGuests ? ['apart'] : frame === undefined ? [] : [String(frame)]
   const flags = [...FLAGS, ...(isBrief ? BRIEF : []), ...(hasGuests ? ['--allow-worker'] : [])]
   const starting = new Set<() => void>()
   const runtime = createRemoteRuntime(
-    (handlers, onProgress) => open(handlers, onProgress, timeoutSeconds, { args, flags, onMemory }, starting),
+    (handlers, onProgress) => open(handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory }, starting),
     { spare: false },
   )
   const dispose = (): void => {
@@ -62,11 +69,20 @@ type Open = (
   handlers: ChannelHandlers,
   onProgress: (progress: BootProgress) => void,
   timeoutSeconds: number,
-  how: { args: string[]; flags: string[]; onMemory(bytes: number): void },
+  how: { args: string[]; flags: string[]; givesWay: boolean; onMemory(bytes: number): void },
   starting: Set<() => void>,
 ) => Promise<Channel>
 
-const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags, onMemory }, starting) =>
+function lowerPriority({ pid }: ChildProcess): void {
+  try {
+    if (pid !== undefined)
+      os.setPriority(pid, Math.min(os.getPriority() + NICENESS, os.constants.priority.PRIORITY_LOW))
+  } catch {
+    // Some containers forbid it. The sandbox works all the same.
+  }
+}
+
+const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory }, starting) =>
   new Promise((resolve, reject) => {
     const child: ChildProcess = fork(CHILD, args, {
       execArgv: flags,
@@ -75,6 +91,7 @@ const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags, onMemor
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     })
     killOnExit(child)
+    if (givesWay) lowerPriority(child)
     let ready = false
     let closed = false
     let complaint = ''

@@ -17,6 +17,8 @@ export interface GradingOptions {
   /** As for `faultline grade`. */
   seconds: number
   randomRuns?: number
+  /** [SC60] The server runs in this process too, and its requests come first. */
+  givesWay?: boolean
 }
 
 /** After so many failures of the machine, a submission is returned without a grade. The queue allows more attempts. */
@@ -27,7 +29,7 @@ export async function startGrading(school: School, options: GradingOptions): Pro
   const { boss } = school.queue
   const stopped = new AbortController()
   const digest = courseDigest(school.course, options.randomRuns)
-  const graders = Array.from({ length: options.jobs }, () => new Grader())
+  const graders = Array.from({ length: options.jobs }, () => new Grader({ givesWay: options.givesWay ?? false }))
   const work = { groupConcurrency: 1, pollingIntervalSeconds: 0.5, includeMetadata: true } as const
   for (const grader of graders) {
     const worker: string = await boss.work<Jobs['grade'], void, typeof work>('grade', work, async ([job]) => {
