@@ -87,6 +87,7 @@ async function measureIn(folder: string, url: string, { minutes, learners: count
     const peak = /VmHWM:\s*(\d+)/.exec(fs.readFileSync(`/proc/${machines.serverId}/status`, 'utf8'))![1]
     const extra = {
       learners: count,
+      median_ms: times.overview.toSorted((a, b) => a - b)[times.overview.length >> 1]!,
       grades_p95_ms: p95(times.grades),
       saves_p95_ms,
       after_start_ms,

@@ -222,7 +222,7 @@ it('[SC51] [SC54] recovers from half a first start, and flushes each commit', as
   fs.writeFileSync(`${place}.next/PG_VERSION`, '')
   const database = await openDatabase({ folder: place }, test.school.log)
   await sql`create table notes (text text)`.execute(database.db)
-  const flush = vi.spyOn(fs, 'fsyncSync')
+  const flush = vi.spyOn(fs, 'fdatasyncSync')
   await sql`insert into notes values ('kept')`.execute(database.db)
   expect(flush).toHaveBeenCalled()
   await database.close()

@@ -59,7 +59,7 @@ async function schoolAt(place: DatabaseLocation) {
 }
 
 describe('the embedded database', () => {
-  const fail = (call: 'writeSync' | 'fsyncSync', code: string) =>
+  const fail = (call: 'writeSync' | 'fdatasyncSync', code: string) =>
     vi.spyOn(fs, call).mockImplementation(() => {
       throw Object.assign(new Error(code), { code })
     })
@@ -87,7 +87,7 @@ describe('the embedded database', () => {
 
   it('[SC65] [SC54] acknowledges nothing that it could not flush, and outlives a start that fails too', async () => {
     const school = await schoolAt(place)
-    fail('fsyncSync', 'EIO')
+    fail('fdatasyncSync', 'EIO')
     expect([await school.handIn(randomUUID()), await school.statusOf('/api/account')]).toEqual([500, 500])
     expect(logged).toMatch(/could not fsync.*I\/O error/)
     vi.restoreAllMocks()

@@ -1,5 +1,6 @@
 import type { Member, Person } from '../../contract/school-teach.ts'
 import type { Db } from '../database/tables.ts'
+import { allAtOnce } from '../database/all-at-once.ts'
 
 /** A member of a class. The revisions are those of the table `members`. */
 export interface Learner extends Member {
@@ -14,7 +15,7 @@ export const personOf = ({ id, name }: Person): Person => ({ id, name })
 
 /** In the order of their names. */
 export async function membersOf(db: Db, classId: string): Promise<Learner[]> {
-  const rows = await db
+  const members = db
     .selectFrom('members')
     .innerJoin('users', 'users.id', 'members.user_id')
     .leftJoin('roster_entries as entry', (join) =>
@@ -23,14 +24,13 @@ export async function membersOf(db: Db, classId: string): Promise<Learner[]> {
     .select(['users.id', 'users.name', 'deleted_at', 'role', 'joined_at', 'grades_revision', 'runs_revision'])
     .select(['entry.id as entry_id', 'entry.name as entry_name', 'student_number', 'email', 'is_from_platform'])
     .where('members.class_id', '=', classId)
-    .execute()
-  return rows
+  return (await allAtOnce(db, members))
     .map(({ id, name, role, entry_id, ...row }) => ({
       id,
       name,
       role,
-      joined: row.joined_at.getTime(),
-      deleted: row.deleted_at?.getTime() ?? null,
+      joined: Date.parse(row.joined_at),
+      deleted: row.deleted_at === null ? null : Date.parse(row.deleted_at),
       entry:
         entry_id === null
           ? null

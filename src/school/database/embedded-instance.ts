@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { PGlite, type Extension, type PGliteOptions } from '@electric-sql/pglite'
 import { messageOf } from '../../lib/error-message.ts'
+import { prepareStatements } from './prepared-statements.ts'
 
 /** The part of Emscripten's module that connects PostgreSQL's files to Node's. */
 interface WithFiles {
@@ -44,7 +45,7 @@ export async function startInstance(
     closeFiles()
     return onCrash(cause)
   })
-  return pglite
+  return prepareStatements(pglite)
 }
 
 const beforeStart = (prepare: (module: WithFiles) => void): Extension => ({
@@ -60,8 +61,9 @@ const beforeStart = (prepare: (module: WithFiles) => void): Extension => ({
  */
 function passOnFsync({ NODEFS }: WithFiles): void {
   NODEFS.stream_ops.fsync = ({ nfd }) => {
-    // Windows cannot flush a folder.
-    if (process.platform !== 'win32' || fs.fstatSync(nfd).isFile()) NODEFS.tryFSOperation(() => fs.fsyncSync(nfd))
+    // To flush a file's times too, the system would write its journal at each commit. Windows cannot flush a folder.
+    if (fs.fstatSync(nfd).isFile()) NODEFS.tryFSOperation(() => fs.fdatasyncSync(nfd))
+    else if (process.platform !== 'win32') NODEFS.tryFSOperation(() => fs.fsyncSync(nfd))
     return 0
   }
 }

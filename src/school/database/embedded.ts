@@ -12,11 +12,13 @@ import type { Database } from './database.ts'
 import { pgliteFolder } from './pglite-folder.ts'
 import { openReopening, type Embedded } from './reopening.ts'
 import type { Tables } from './tables.ts'
+import { prepareStatements } from './prepared-statements.ts'
 
 /** Opens PGlite, which is PostgreSQL in WebAssembly. Only one process may use a folder: see `lockDataFolder`. */
 export async function openEmbedded(folder: string | undefined, log: Logger): Promise<Database> {
   const program = await readProgram()
-  const pglite: Embedded = folder === undefined ? await PGlite.create(program) : await onDisk(folder, program, log)
+  const pglite: Embedded =
+    folder === undefined ? prepareStatements(await PGlite.create(program)) : await onDisk(folder, program, log)
   const db = new Kysely<Tables>({ dialect: new PGliteDialect({ pglite }) })
   // PGlite has no background processes. Without these, old rows and the write-ahead log would fill the disk.
   const stopTidying = repeat(MINUTE, log, 'tidying the database', async () => {

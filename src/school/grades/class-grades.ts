@@ -26,7 +26,7 @@ const AT_A_TIME = 1000
 
 /** [SC60] Works out only the grades whose facts or rules have changed since the last call. */
 export async function gradesOf(db: Db, classId: string, entries: Iterable<SyllabusEntry>): Promise<ClassGrades> {
-  const [learners, policyFor] = [await learnersOf(db, classId), await policiesOf(db, classId)]
+  const [learners, policyFor] = await Promise.all([learnersOf(db, classId), policiesOf(db, classId)])
   const factsOf = await cachedFacts(
     db,
     classId,

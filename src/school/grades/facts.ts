@@ -2,6 +2,7 @@ import { sql, type Selectable } from 'kysely'
 import type { Decision, FailedCheck } from '../../contract/school-teach.ts'
 import type { Db, Tables } from '../database/tables.ts'
 import type { Summary } from './tables.ts'
+import { allAtOnce } from '../database/all-at-once.ts'
 
 export interface HandIn {
   id: string
@@ -52,15 +53,20 @@ export const decisionOf = (row: Selectable<Tables['decisions']>): Decision => ({
   extraMinutes: row.extra_minutes,
 })
 
-/** [SC5] Reads what is recorded about some learners of a class, by their ids. */
-export async function readFacts(db: Db, classId: string, users: readonly string[]): Promise<Map<string, LearnerFacts>> {
+/** [SC5] Reads what is recorded about some learners of a class, by their ids: in all lessons, or in one. */
+export async function readFacts(
+  db: Db,
+  classId: string,
+  users: readonly string[],
+  lesson?: string,
+): Promise<Map<string, LearnerFacts>> {
   const all = new Map(users.map((user) => [user, new Map<string, Facts>()]))
-  const factsOf = ({ user_id, lesson }: { user_id: string; lesson: string }): Facts => {
-    const own = all.get(user_id)!
-    return own.get(lesson) ?? own.set(lesson, { ...NO_FACTS, handIns: [] }).get(lesson)!
+  const factsOf = (row: { user_id: string; lesson: string }): Facts => {
+    const own = all.get(row.user_id)!
+    return own.get(row.lesson) ?? own.set(row.lesson, { ...NO_FACTS, handIns: [] }).get(row.lesson)!
   }
   const isLatest = sql`row_number() over (partition by user_id, lesson order by key is null, at desc, id desc) = 1`
-  const submissions = await db
+  const submissions = db
     .selectFrom('submissions')
     .select(['id', 'user_id', 'lesson', 'summary'])
     .select([
@@ -70,10 +76,10 @@ export async function readFacts(db: Db, classId: string, users: readonly string[
     ])
     .where('class_id', '=', classId)
     .where('user_id', 'in', users)
+    .$if(lesson !== undefined, (some) => some.where('lesson', '=', lesson!))
     .orderBy('at')
     .orderBy('id')
-    .execute()
-  for (const row of submissions) {
+  for (const row of await allAtOnce(db, submissions)) {
     const facts = factsOf(row)
     facts.handIns.push({ id: row.id, at: row.ms, fingerprint: row.fingerprint, summary: row.summary })
     if (row.failed?.length) facts.failed = row.failed
@@ -84,6 +90,7 @@ export async function readFacts(db: Db, classId: string, users: readonly string[
     .selectAll()
     .where('class_id', '=', classId)
     .where('user_id', 'in', users)
+    .$if(lesson !== undefined, (some) => some.where('lesson', '=', lesson!))
     .orderBy('user_id')
     .orderBy('lesson')
     .orderBy('id', 'desc')

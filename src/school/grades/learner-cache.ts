@@ -1,8 +1,7 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Db } from '../database/tables.ts'
 
 /** Reading so many learners' rows holds up the embedded database for a few hundredths of a second. */
-const AT_A_TIME = 10
+const AT_A_TIME = 20
 /** Beyond this many learners, the classes that were read longest ago are forgotten. */
 const MOST_LEARNERS = 4000
 
@@ -37,8 +36,6 @@ export function cachePerLearner<T>(
         some.map(([user]) => user),
       )
       for (const [user, revision] of some) known.set(user, { revision, value: values.get(user)! })
-      // The embedded database answers within the same turn of the event loop, so other requests would wait to the end.
-      await nextTurn()
     }
     return (user) => known.get(user)!.value
   }

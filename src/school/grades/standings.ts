@@ -20,7 +20,7 @@ type Source = Pick<School, 'db' | 'syllabus'>
 
 async function explain(db: Db, classId: string, user: string, lessons: readonly SyllabusEntry[]): Promise<Explained[]> {
   const policyFor = await policiesOf(db, classId)
-  const own = (await readFacts(db, classId, [user])).get(user)!
+  const own = (await readFacts(db, classId, [user], lessons.length === 1 ? lessons[0]!.id : undefined)).get(user)!
   const namesAnybody = lessons.some(({ named }) => named.length > 0)
   const { about } = writtenDecisions(lessons, namesAnybody ? await learnersOf(db, classId) : [])
   return lessons.map((lesson) => {

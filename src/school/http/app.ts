@@ -1,4 +1,4 @@
-import { Hono, type Context } from 'hono'
+import { Hono, type Context, type MiddlewareHandler } from 'hono'
 import { bodyLimit } from 'hono/body-limit'
 import { routePath } from 'hono/route'
 import type { Refused } from '../../contract/school.ts'
@@ -50,7 +50,7 @@ export function createApp(school: School, origin: string, routes: readonly Route
         c.set('delay', school.now() - began)
         await next()
       },
-      bodyLimit({ maxSize: limit, onError: () => tooLarge(limit) }),
+      limitBody(limit),
       async (c) => {
         const call = { school, origin, params: c.req.param(), body: body && (await bodyOf(c, body)) }
         const arrivedAt = school.now() - c.get('delay')
@@ -83,6 +83,16 @@ async function bodyOf(c: Context, schema: NonNullable<Route['body']>): Promise<u
   if (error === undefined) return data
   const { path, message } = error.issues[0]!
   throw new HttpError(422, message.endsWith('.') ? message : `${path.join('.') || 'The body'}: ${message}.`)
+}
+
+/** Hono's own limit first makes a stream of the body, which costs as much as the rest of a small request. */
+function limitBody(limit: number): MiddlewareHandler {
+  const whileReading = bodyLimit({ maxSize: limit, onError: () => tooLarge(limit) })
+  return (c, next) => {
+    const length = c.req.header('content-length')
+    if (length === undefined || c.req.header('transfer-encoding') !== undefined) return whileReading(c, next)
+    return Number(length) > limit ? tooLarge(limit) : next()
+  }
 }
 
 function tooLarge(limit: number): never {

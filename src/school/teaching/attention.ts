@@ -36,7 +36,14 @@ export async function attentionFor(
   grades: ClassGrades,
   tallies: readonly Tally[],
 ): Promise<Attention[]> {
-  const regrading = (await pendingRegrades(school, classId).execute()).map(({ lesson }) => lesson)
+  const [regrades, copied, news, unsent, people] = await Promise.all([
+    pendingRegrades(school, classId).execute(),
+    uncheckedCopy(school.db, classId, school.now() - NEWS),
+    newsOf(school, classId),
+    unsentScores(school, classId),
+    ofPeople(school, classId, grades),
+  ])
+  const regrading = regrades.map(({ lesson }) => lesson)
   const titleOf = (lesson: string): string => school.syllabus.get(lesson)!.title
   const waiting = tallies.reduce((sum, { summary }) => sum + summary.waiting, 0)
   return [
@@ -51,8 +58,8 @@ export async function attentionFor(
             },
           ],
     ),
-    ...(await uncheckedCopy(school.db, classId, school.now() - NEWS)),
-    ...(await newsOf(school, classId)),
+    ...copied,
+    ...news,
     ...tallies.flatMap((tally) => ofLesson(tally, regrading.includes(tally.summary.lesson), school.now())),
     ...(waiting === 0
       ? []
@@ -67,8 +74,8 @@ export async function attentionFor(
       lesson,
       text: `What grading.yaml says about “${name}” in “${titleOf(lesson)}” has no effect here: ${why}.`,
     })),
-    ...(await unsentScores(school, classId)),
-    ...(await ofPeople(school, classId, grades)),
+    ...unsent,
+    ...people,
   ]
 }
 

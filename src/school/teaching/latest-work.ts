@@ -1,4 +1,11 @@
-import type { Cell, CommonMistake, Person, Stuck, Work } from '../../contract/school-teach.ts'
+import {
+  LATEST_RUN,
+  type Cell,
+  type CommonMistake,
+  type Person,
+  type Stuck,
+  type Work,
+} from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { personOf } from '../classes/learners.ts'
 import type { Db } from '../database/tables.ts'
@@ -6,7 +13,7 @@ import { gradesOf, type ClassGrades } from '../grades/class-grades.ts'
 import type { Facts } from '../grades/facts.ts'
 import { cachePerLearner } from '../grades/learner-cache.ts'
 import type { School } from '../school.ts'
-import { OF_RUN, workOfRun } from './learner-work.ts'
+import { allAtOnce } from '../database/all-at-once.ts'
 
 const MOST_MISTAKES = 10
 
@@ -20,13 +27,13 @@ interface Failing {
 
 const cachedRuns = cachePerLearner(async (db: Db, classId, users) => {
   const all = new Map(users.map((user) => [user, new Map<string, Latest>()]))
-  const runs = await db
+  const runs = db
     .selectFrom('check_runs')
-    .select([...OF_RUN, 'user_id', 'lesson', 'failed_runs'])
+    .select(['user_id', 'lesson', 'at', 'failed', 'failed_runs'])
     .where('class_id', '=', classId)
     .where('user_id', 'in', users)
-    .execute()
-  for (const run of runs) all.get(run.user_id)!.set(run.lesson, { ...workOfRun(run), runs: run.failed_runs })
+  for (const { user_id, lesson, at, failed, failed_runs } of await allAtOnce(db, runs))
+    all.get(user_id)!.set(lesson, { id: LATEST_RUN, at: Date.parse(at), failed, runs: failed_runs })
   return all
 })
 
@@ -89,8 +96,10 @@ export function failingIn({ course }: School, { rows, latestOf }: LiveClass): Fa
 }
 
 /** Those who have tried most often come first. */
-export const stuckAmong = (failing: readonly Failing[]): Stuck[] =>
+export const stuckAmong = (failing: readonly Failing[], most = Infinity): Stuck[] =>
   failing
+    .toSorted((a, b) => b.work.runs - a.work.runs || b.work.at - a.work.at)
+    .slice(0, most)
     .map(({ learner, lesson, work: { id, at, failed, runs } }) => ({
       learner,
       lesson,
@@ -99,16 +108,18 @@ export const stuckAmong = (failing: readonly Failing[]): Stuck[] =>
       check: failed[0]!,
       runs,
     }))
-    .sort((a, b) => b.runs - a.runs || b.at - a.at)
 
 /** A check gives different hints for different mistakes, as in the report of `faultline grade`. */
 export function mistakesAmong(failing: readonly Failing[]): CommonMistake[] {
-  const mistakes = new Map<string, CommonMistake>()
+  const [mistakes, byTitle] = [[] as CommonMistake[], new Map<string, CommonMistake[]>()]
   for (const { learner, lesson, work } of failing)
     for (const { title, hint } of work.failed) {
-      const key = `${lesson}\0${title}\0${hint}`
-      const { learners } = mistakes.get(key) ?? mistakes.set(key, { lesson, title, hint, learners: [] }).get(key)!
-      if (learners.at(-1) !== learner) learners.push(learner)
+      const alike = byTitle.get(title) ?? byTitle.set(title, []).get(title)!
+      const known = alike.find((one) => one.lesson === lesson && one.hint === hint)
+      if (known === undefined) {
+        const first = { lesson, title, hint, learners: [learner] }
+        for (const list of [alike, mistakes]) list.push(first)
+      } else if (known.learners.at(-1) !== learner) known.learners.push(learner)
     }
-  return [...mistakes.values()].sort((a, b) => b.learners.length - a.learners.length).slice(0, MOST_MISTAKES)
+  return mistakes.sort((a, b) => b.learners.length - a.learners.length).slice(0, MOST_MISTAKES)
 }

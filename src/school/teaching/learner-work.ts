@@ -10,9 +10,9 @@ import { learnerIn, lessonIn } from './lookup.ts'
 import { failuresIn } from '../grades/summary.ts'
 
 /** The columns of a run without its code, which is much larger. */
-export const OF_RUN = ['at', 'points', 'points_max', 'failed'] as const
+const OF_RUN = ['at', 'points', 'points_max', 'failed'] as const
 
-export const workOfRun = (run: Pick<Selectable<Tables['check_runs']>, (typeof OF_RUN)[number]>): Work => ({
+const workOfRun = (run: Pick<Selectable<Tables['check_runs']>, (typeof OF_RUN)[number]>): Work => ({
   id: LATEST_RUN,
   at: run.at.getTime(),
   points: run.points,

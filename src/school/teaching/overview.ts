@@ -57,7 +57,7 @@ export const OVERVIEW_ROUTE = route({
       attention: await attentionFor(school, inClass.id, live, tallies),
       totals: distributionOf(totals.map(({ total, outOf }) => total / outOf)),
       lessons: tallies.map(({ summary }) => summary),
-      stuck: stuckAmong(failing).slice(0, FEW),
+      stuck: stuckAmong(failing, FEW),
       stuckCount: failing.length,
       mistakes: mistakesAmong(failing).map((one) => ({
         ...one,
