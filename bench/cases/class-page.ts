@@ -12,6 +12,8 @@ import { Machines } from '../school/machines.ts'
 import { classIn, inNewSchool, LESSON, p95, type DatabaseKind } from '../school/set-up.ts'
 
 const PAGE_EVERY_MS = 2000
+/** Beforehand, the whole class arrives at the server that has just started, within this share of the time. */
+const SHARE_ARRIVING = 1 / 6
 const SHARE_HANDING_IN = 0.02
 
 interface Sizes {
@@ -73,6 +75,8 @@ async function measureIn(folder: string, url: string, { minutes, learners: count
     const [overview, after_start_ms] = await asInstructor<ClassOverview>('GET', 'overview')
     if (overview.lessons[0]!.grades.count !== count) throw new Error('the class page does not show the term')
     const ms = minutes * 60_000
+    await learners.whileDrafting(() => pause(ms * SHARE_ARRIVING))
+    const arrival_p95_ms = learners.draftTimes.length === 0 ? 0 : p95(learners.draftTimes)
     await learners.whileDrafting(() =>
       Promise.all([watch(ms), learners.runCheck(ms), learners.handIn(Math.ceil(count * SHARE_HANDING_IN), ms)]),
     )
@@ -91,6 +95,7 @@ async function measureIn(folder: string, url: string, { minutes, learners: count
       grades_p95_ms: p95(times.grades),
       saves_p95_ms,
       after_start_ms,
+      arrival_p95_ms,
       after_new_dates_ms,
     }
     return {

@@ -85,6 +85,19 @@ describe('the embedded database', () => {
     for (const id of [before, during]) await expect.poll(() => school.resultOf(id), SLOWLY).not.toBeNull()
   })
 
+  it('[SC54] [SC60] writes that wait for each other share a flush, and none is acknowledged without it', async () => {
+    const { db } = await schoolAt(place)
+    await sql`create table notes (number integer)`.execute(db)
+    const writeAll = () => Array.from({ length: 20 }, (_, i) => sql`insert into notes values (${i})`.execute(db))
+    const flush = vi.spyOn(fs, 'fdatasyncSync')
+    const flushesBefore = await Promise.all(writeAll().map((one) => one.then(() => flush.mock.calls.length)))
+    expect(Math.min(...flushesBefore)).toBeGreaterThan(0)
+    expect(Math.max(...flushesBefore)).toBeLessThan(10)
+
+    fail('fdatasyncSync', 'EIO')
+    expect(new Set((await Promise.allSettled(writeAll())).map(({ status }) => status))).toEqual(new Set(['rejected']))
+  })
+
   it('[SC65] [SC54] acknowledges nothing that it could not flush, and outlives a start that fails too', async () => {
     const school = await schoolAt(place)
     fail('fdatasyncSync', 'EIO')

@@ -1,4 +1,3 @@
-import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import type { Account, SignedIn } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
@@ -51,9 +50,7 @@ export async function callerOf({ db, now, log }: School, request: Request): Prom
     // A long session is renewed once a day.
     const isDue = found.is_short || renewed.getTime() - found.expires_at.getTime() > DAY
     const use = { used_at: new Date(now()), browser: browserOf(request), ...(isDue && { expires_at: renewed }) }
-    // A whole class arrives at once, and a crash may well lose this, so it does not wait for the disk.
-    const unflushed = sql`set_config('synchronous_commit', 'off', true)`.as('setting')
-    const recorded = db.updateTable('sessions').set(use).where('hash', '=', session).returning(unflushed).execute()
+    const recorded = db.updateTable('sessions').set(use).where('hash', '=', session).execute()
     // A database that cannot write can still serve what people read.
     await recorded.catch((err: unknown) => log.warn({ err }, 'the use of a session could not be recorded'))
   }

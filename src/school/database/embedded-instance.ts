@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { PGlite, type Extension, type PGliteOptions } from '@electric-sql/pglite'
 import { messageOf } from '../../lib/error-message.ts'
-import { prepareStatements } from './prepared-statements.ts'
+import { shareInstance } from './shared-instance.ts'
 
 /** The part of Emscripten's module that connects PostgreSQL's files to Node's. */
 interface WithFiles {
@@ -45,7 +45,7 @@ export async function startInstance(
     closeFiles()
     return onCrash(cause)
   })
-  return prepareStatements(pglite)
+  return shareInstance(pglite)
 }
 
 const beforeStart = (prepare: (module: WithFiles) => void): Extension => ({

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { PGlite, type PGliteOptions } from '@electric-sql/pglite'
-import { Kysely, PGliteDialect } from 'kysely'
+import { Kysely } from 'kysely'
 import { fromPglite } from 'pg-boss'
 import type { Logger } from 'pino'
 import { messageOf } from '../../lib/error-message.ts'
@@ -12,17 +12,22 @@ import type { Database } from './database.ts'
 import { pgliteFolder } from './pglite-folder.ts'
 import { openReopening, type Embedded } from './reopening.ts'
 import type { Tables } from './tables.ts'
-import { prepareStatements } from './prepared-statements.ts'
+import { shareInstance } from './shared-instance.ts'
+import { EmbeddedDialect } from './embedded-dialect.ts'
 
 /** Opens PGlite, which is PostgreSQL in WebAssembly. Only one process may use a folder: see `lockDataFolder`. */
 export async function openEmbedded(folder: string | undefined, log: Logger): Promise<Database> {
   const program = await readProgram()
   const pglite: Embedded =
-    folder === undefined ? prepareStatements(await PGlite.create(program)) : await onDisk(folder, program, log)
-  const db = new Kysely<Tables>({ dialect: new PGliteDialect({ pglite }) })
+    folder === undefined ? shareInstance(await PGlite.create(program)) : await onDisk(folder, program, log)
+  const db = new Kysely<Tables>({ dialect: new EmbeddedDialect({ pglite }) })
   // PGlite has no background processes. Without these, old rows and the write-ahead log would fill the disk.
   const stopTidying = repeat(MINUTE, log, 'tidying the database', async () => {
-    await pglite.exec('vacuum')
+    // One table at a time, so that requests get their turn in between.
+    const tables = await pglite.query<{ name: string }>(
+      "select oid::regclass as name from pg_class where relkind = 'r'",
+    )
+    for (const { name } of tables.rows) await pglite.exec(`vacuum ${name}`)
     await pglite.exec('checkpoint')
   })
   const stopAnalysing = repeat(60 * MINUTE, log, 'analysing the database', () => pglite.exec('analyze'))

@@ -1,8 +1,7 @@
 import { parse, protocol, type PGlite, type Results } from '@electric-sql/pglite'
 
-/** At most so many statements stay prepared. Longer ones list many values, and rarely come again. */
+/** At most so many statements stay prepared. */
 const MOST = 200
-const LONGEST = 2000
 /** A migration has changed the columns that a prepared statement returns. */
 const OUTDATED = '0A000'
 
@@ -14,12 +13,13 @@ interface Statement {
 
 const { serialize } = protocol
 
+export type Query = readonly [text: string, parameters: unknown[]]
+
 /**
- * [SC60] Makes PGlite prepare each statement once. By itself, it parses and plans it at every call, which is half of the
- * work of saving a draft. Statements within a transaction stay as they are.
+ * [SC60] Returns a function that runs queries as one transaction, and returns the last one's result. Nothing else may use
+ * PGlite meanwhile. Each statement is prepared once: PGlite would plan it at every call, which is half of the work.
  */
-export function prepareStatements(pglite: PGlite): PGlite {
-  const unprepared = pglite.query.bind(pglite)
+export function withPreparedStatements(pglite: PGlite): (...queries: Query[]) => Promise<Results> {
   /** By their text, the one that was used longest ago first. */
   const prepared = new Map<string, Statement>()
   let count = 0
@@ -38,27 +38,25 @@ export function prepareStatements(pglite: PGlite): PGlite {
     return { name, types: parse.parseDescribeStatementResults(described) }
   }
 
-  async function run(text: string, parameters: unknown[], mayRetry: boolean): Promise<Results> {
-    const statement = prepared.get(text) ?? (await prepare(text))
-    prepared.delete(text)
-    prepared.set(text, statement)
-    const values = parameters.map((value, i) =>
-      value === null || value === undefined ? null : (pglite.serializers[statement.types[i]!] ?? String)(value),
-    )
-    try {
+  async function run(queries: Query[]): Promise<Results> {
+    const messages: Uint8Array[] = []
+    for (const [text, parameters] of queries) {
+      const statement = prepared.get(text) ?? (await prepare(text))
+      prepared.delete(text)
+      prepared.set(text, statement)
+      const values = parameters.map((value, i) =>
+        value === null || value === undefined ? null : (pglite.serializers[statement.types[i]!] ?? String)(value),
+      )
       const bound = serialize.bind({ statement: statement.name, values })
-      const messages = await send(bound, serialize.describe({ type: 'P' }), serialize.execute({}))
-      return parse.parseResults(messages, pglite.parsers)[0]!
-    } catch (error) {
-      if (!mayRetry || (error as { code?: string }).code !== OUTDATED) throw error
-      await forget(text)
-      return run(text, parameters, false)
+      messages.push(bound, serialize.describe({ type: 'P' }), serialize.execute({}))
     }
+    return parse.parseResults(await send(...messages), pglite.parsers).at(-1)!
   }
 
-  pglite.query = ((text, parameters = [], options) =>
-    parameters.length === 0 || text.length > LONGEST
-      ? unprepared(text, parameters, options)
-      : pglite._runExclusiveTransaction(() => run(text, parameters, true))) as PGlite['query']
-  return pglite
+  return (...queries) =>
+    run(queries).catch(async (error: unknown) => {
+      if ((error as { code?: string }).code !== OUTDATED) throw error
+      for (const [text] of queries) if (prepared.has(text)) await forget(text)
+      return run(queries)
+    })
 }

@@ -1,5 +1,4 @@
 import fs from 'node:fs'
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { PGlite, PGliteOptions, Transaction } from '@electric-sql/pglite'
 import type { Logger } from 'pino'
 import { messageOf } from '../../lib/error-message.ts'
@@ -51,9 +50,6 @@ export async function openReopening(folder: string, program: PGliteOptions, log:
   }
 
   async function running(): Promise<PGlite> {
-    // [SC60] PGlite answers without leaving the turn of the event loop, and Node accepts only one connection per turn.
-    // A busy server would go on serving the connections that it has, and leave new ones waiting for a minute.
-    await nextTurn()
     if (failure && !isClosed && performance.now() >= notBefore && hasRoom(folder))
       starting ??= reopen().finally(() => (starting = undefined))
     await starting
