@@ -69,6 +69,8 @@ class LabApi:
 
     def reach(self, host, port):
         """Returns the address of a service's port from here, through the client's own link. A single replica has no link, and is reached directly."""
+        if host in self.config.get('absent', ()):
+            raise OnlySimulated(f'a request to {host}, which does not run here')
         address = self.config['client'].get(f'{host}:{port}')
         if address is None and host in self.processes and self.processes[host]['service'] != host:
             address = self.processes[host]['address']

@@ -87,6 +87,7 @@ export const KIT_DIGESTS: Record<string, string[]> = {
     '775d41efa985b972',
     '4529a80d0d1fc00b',
     '804611049a59b947',
+    'e90cd0b999fee263',
   ],
   'learner_tests.py': ['2a6791736296b49b', 'd0eb5f74474f6123', 'ebc2befea03961ac'],
   'machine.py': ['afeac84842a2b147', '08d873af6d0ea005', '2c86105fff3a835e', '1ce7d683c8d0a6ce', '06fe4f8cedae4b88'],

@@ -2,9 +2,8 @@ import type { CheckResult } from '../../src/contract/grade.ts'
 import { selecting, shortName } from '../../src/contract/guards.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
-import { runsNatively, type RealResults } from './run.ts'
+import type { RealResults } from './run.ts'
 import type { Subject } from './subjects.ts'
-import type { LabEvent } from '../../src/contract/events.ts'
 
 /** One check's results. `repeated`: the first real run differed, and this is the second. */
 export interface Row {
@@ -19,9 +18,6 @@ export interface Row {
 
 /** Runs the checks that match a -k expression on real processes. */
 export type RunReal = (subject: Subject, only: string) => Promise<RealResults>
-
-/** `needs`: a server that the check queries and that cannot run on the real side; '' if there is none. */
-type Simulated = CheckResult & { needs: string }
 
 /** Runs the checks of a lesson's subjects in the sandbox and on real processes. */
 export async function compare(subjects: Subject[], runReal: RunReal): Promise<Row[]> {
@@ -38,18 +34,11 @@ export async function compare(subjects: Subject[], runReal: RunReal): Promise<Ro
   return rows
 }
 
-async function inSandbox(subjects: Subject[]): Promise<Simulated[][]> {
+async function inSandbox(subjects: Subject[]): Promise<CheckResult[][]> {
   const runtime = createNodeRuntime()
   try {
-    const all: Simulated[][] = []
+    const all: CheckResult[][] = []
     for (const { exported, only, variant } of subjects) {
-      const leftOut = exported.lab.services.filter((service) => !runsNatively(service)).map(({ name }) => name)
-      const needs = new Map<string, string>()
-      const log = (id: string, _seed: number, events: LabEvent[]): void => {
-        for (const event of events)
-          if (event.kind === 'http.request' && event.from === 'client' && leftOut.includes(event.to))
-            needs.set(id, event.to)
-      }
       const { results, error } = await runtime.check(
         {
           run: runRequest(exported.files, exported.lab, 1),
@@ -57,12 +46,11 @@ async function inSandbox(subjects: Subject[]): Promise<Simulated[][]> {
           seeds: [1],
           only: selecting(only),
         },
-        { result: () => {}, log },
+        { result: () => {}, log: () => {} },
       )
       if (error !== '') throw new Error(`${variant}: ${error}`)
       // A check may name seeds of its own. Real machines have none, so only its first one is compared.
-      const first = results.filter((one, i) => results.findIndex(({ id }) => id === one.id) === i)
-      all.push(first.map((result) => ({ ...result, needs: needs.get(result.id) ?? '' })))
+      all.push(results.filter((one, i) => results.findIndex(({ id }) => id === one.id) === i))
     }
     return all
   } finally {
@@ -70,12 +58,9 @@ async function inSandbox(subjects: Subject[]): Promise<Simulated[][]> {
   }
 }
 
-const rowsOf = ({ variant }: Subject, simulated: Simulated[], real: RealResults): Row[] =>
-  simulated.map(({ id, outcome, message, needs }) => {
-    const theirs =
-      needs === ''
-        ? (real.get(id) ?? { outcome: 'missing', why: '' })
-        : { outcome: 'skipped', why: `it queries ${needs}` }
+const rowsOf = ({ variant }: Subject, simulated: CheckResult[], real: RealResults): Row[] =>
+  simulated.map(({ id, outcome, message }) => {
+    const theirs = real.get(id) ?? { outcome: 'missing', why: '' }
     const differs = theirs.outcome !== 'skipped' && theirs.outcome !== outcome
     return {
       variant,

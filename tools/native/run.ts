@@ -31,7 +31,7 @@ export function whyNotNative(): string | null {
 }
 
 /** Servers that have no driver, such as Prometheus, are left out. */
-export const runsNatively = ({ broker }: LabService): boolean => broker === undefined || hasDriver(broker)
+const runsNatively = ({ broker }: LabService): boolean => broker === undefined || hasDriver(broker)
 
 /**
  * Runs an exported project without containers: its programs on CPython, the real servers, toxiproxy and the tap between
@@ -79,6 +79,7 @@ export async function runNative(whole: Exported, python: CPython, servers: Serve
           )
           put(folder, 'lab.json', {
             control: control.url,
+            absent: whole.lab.services.filter((service) => !runsNatively(service)).map(({ name }) => name),
             toxiproxy: `http://127.0.0.1:${api}`,
             tap: `http://127.0.0.1:${tapControl}`,
             links: addresses.links.map(({ name, from, to }) => ({ name, from, to })),
