@@ -149,7 +149,7 @@ export class Grader {
   #graded = 0
   readonly #givesWay: boolean
 
-  /** `givesWay`: this process also serves people, whose requests come first. */
+  /** `givesWay`: this machine also serves people, whose requests come first. */
   constructor({ givesWay = false } = {}) {
     this.#givesWay = givesWay
   }

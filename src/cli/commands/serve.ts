@@ -116,7 +116,7 @@ export async function workerCommand(folder: string, options: WorkerCommand): Pro
   const school = await openSchool({ url }, { course, log, now: Date.now })
   running.defer(() => school.close())
   const interrupted = untilInterrupted()
-  const digest = courseDigest(course, options.randomRuns)
+  const [digest, jobs] = [courseDigest(course, options.randomRuns), options.jobs ?? defaultJobs()]
 
   // [SC52] The server's course can change at any time.
   let stopGrading: (() => Promise<void>) | undefined
@@ -125,7 +125,7 @@ export async function workerCommand(folder: string, options: WorkerCommand): Pro
     const isSame = await isServed(school.db, digest)
     if (isSame === wasServed) return
     await stopGrading?.()
-    stopGrading = isSame ? await startGrading(school, { ...options, jobs: options.jobs ?? defaultJobs() }) : undefined
+    stopGrading = isSame ? await startGrading(school, { ...options, jobs, givesWay: true }) : undefined
     wasServed = isSame
     if (isSame) log.info('waiting for submissions')
     else log.warn(`the server has ${DIFFERS}. This worker grades nothing until they match: restart one of them.`)

@@ -19,7 +19,7 @@ interface ProcessRuntimeOptions {
   isBrief: boolean
   /** The sandbox has a second thread, for services that a check isolates. */
   hasGuests: boolean
-  /** The sandbox gives way to this process when the processors are busy. */
+  /** The sandbox gives way to other processes when the processors are busy. */
   givesWay: boolean
   /** Called with the resident memory of the sandbox's process, in bytes, just before a run or a check ends. */
   onMemory(bytes: number): void

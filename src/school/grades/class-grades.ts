@@ -1,11 +1,12 @@
+import { hash } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { round } from '../../grading/best-attempt.ts'
 import { learnersOf, type Learner } from '../classes/learners.ts'
-import type { SyllabusEntry, Written } from '../course/entry.ts'
+import type { SyllabusEntry } from '../course/entry.ts'
 import type { Db } from '../database/tables.ts'
-import { NO_FACTS, readFacts, type Facts, type LearnerFacts } from './facts.ts'
+import { NO_FACTS, readFacts, type LearnerFacts } from './facts.ts'
 import { cachePerLearner } from './learner-cache.ts'
 import { policiesOf, writtenDecisions, type WrittenDecisions } from './rules.ts'
 import { standingFrom } from './standing.ts'
@@ -19,8 +20,8 @@ export interface ClassGrades {
 
 const cachedFacts = cachePerLearner(readFacts)
 
-/** The latest standing of each cell, and the other arguments from which it followed. */
-const standings = new WeakMap<Facts, { rules: string; written: string; standing: LessonStanding }>()
+/** A learner's latest standings, and the other arguments from which they followed. */
+const latest = new WeakMap<LearnerFacts, { rules: readonly string[]; about: string[]; standings: LessonStanding[] }>()
 /** Other requests get a turn after so many standings have been worked out. */
 const AT_A_TIME = 1000
 
@@ -34,31 +35,32 @@ export async function gradesOf(db: Db, classId: string, entries: Iterable<Syllab
   )
   const lessons = [...entries].map((entry) => {
     const policy = policyFor(entry)
-    const blank = standingFrom(entry, policy, NO_FACTS, {})
-    return { entry, policy, blank, rules: JSON.stringify([blank, policy.timeZone, entry.checks]) }
+    return { entry, policy, blank: standingFrom(entry, policy, NO_FACTS, {}) }
   })
+  // Digests are short, and each is compared once for every learner.
+  const rules = lessons.map(({ entry, policy, blank }) =>
+    hash('sha256', JSON.stringify([blank, policy.timeZone, entry.checks]), 'base64'),
+  )
   const written = writtenDecisions(
     lessons.map(({ entry }) => entry),
     learners,
   )
   let worked = 0
-  const standingOf = ({ entry, policy, blank, rules }: (typeof lessons)[number], facts: Facts, own: Written) => {
-    const about = entry.named.length === 0 ? '{}' : JSON.stringify(own)
-    if (facts === NO_FACTS) return about === '{}' ? blank : standingFrom(entry, policy, facts, own)
-    const known = standings.get(facts)
-    if (known?.rules === rules && known.written === about) return known.standing
-    const standing = standingFrom(entry, policy, facts, own)
-    standings.set(facts, { rules, written: about, standing })
-    worked++
-    return standing
-  }
   const rows: ClassGrades['rows'] = []
   for (const learner of learners) {
-    const facts = factsOf(learner.id)
-    const own = lessons.map((lesson) =>
-      standingOf(lesson, facts.get(lesson.entry.id) ?? NO_FACTS, written.about(learner.id, lesson.entry.id)),
-    )
-    rows.push({ learner, facts, standings: own })
+    const [facts, about] = [factsOf(learner.id), [] as string[]]
+    const known = latest.get(facts)
+    const standings = lessons.map(({ entry, policy, blank }, i) => {
+      const said = written.about(learner.id, entry.id)
+      about.push(entry.named.length === 0 ? '{}' : JSON.stringify(said))
+      if (known && known.rules[i] === rules[i] && known.about[i] === about[i]) return known.standings[i]!
+      const own = facts.get(entry.id)
+      if (own === undefined && about[i] === '{}') return blank
+      worked++
+      return standingFrom(entry, policy, own ?? NO_FACTS, said)
+    })
+    latest.set(facts, { rules, about, standings })
+    rows.push({ learner, facts, standings })
     if (worked < AT_A_TIME) continue
     worked = 0
     await nextTurn()

@@ -17,7 +17,7 @@ export interface GradingOptions {
   /** As for `faultline grade`. */
   seconds: number
   randomRuns?: number
-  /** [SC60] The server runs in this process too, and its requests come first. */
+  /** [SC60] The server may run on the same machine, and its requests come first. */
   givesWay?: boolean
 }
 
