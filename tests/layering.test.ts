@@ -40,6 +40,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'protocols/protobuf': [],
   'protocols/re2': [],
   'protocols/rules': ['protocols/promql', 'protocols/re2'],
+  'protocols/statements': [],
   shell: ['protocols'],
   kernel: ['protocols'],
   process: ['process/inference', 'protocols', 'shell'],

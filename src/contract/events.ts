@@ -35,6 +35,34 @@ const exportedSpanSchema = z.object({
 })
 export type ExportedSpan = z.infer<typeof exportedSpanSchema>
 
+/** News of the latest round trip on a connection to PostgreSQL or Redis (SPEC S5). Times are ns. */
+const tripNoteSchema = z.object({
+  conn: z.number(),
+  /** A new one begins. `text`: the statements or commands; null for a step of connecting. */
+  sent: z.optional(
+    z.object({
+      t: z.number(),
+      from: z.string(),
+      to: z.string(),
+      system: z.enum(['postgres', 'redis']),
+      work: z.tuple([...workedOn]),
+      text: z.nullable(z.string()),
+    }),
+  ),
+  /** When it reached the server, when the response left, and when the caller stopped waiting. */
+  arrived: z.optional(z.number()),
+  answered: z.optional(z.number()),
+  ended: z.optional(z.number()),
+  /** What Redis responded, if it was an error or nil. */
+  error: z.optional(z.string()),
+  isNil: z.optional(z.boolean()),
+  /** Why there was no response. */
+  lost: z.optional(z.string()),
+  /** What follows on the connection is not noted: it is for no request, or this request has had too many. */
+  left: z.optional(z.enum(['other', 'limit'])),
+})
+export type TripNote = z.infer<typeof tripNoteSchema>
+
 /**
  * What the kernel knows beyond the log. It is not part of the log's hash (SPEC L1): runs with and without it have the
  * same hash. Logs from before it existed have none.
@@ -58,6 +86,12 @@ const asideSchema = z.object({
    * What services kept working on since the previous event although the caller had given up, and when they last did so.
    */
   unwanted: z.optional(z.array(z.tuple([...workedOn, z.number()]))),
+  /** The round trips that requests have made since the previous event. */
+  trips: z.optional(z.array(tripNoteSchema)),
+  /** For a new connection: it leads to PostgreSQL or Redis, so `trips` tell of it. */
+  isToDatabase: z.optional(z.boolean()),
+  /** For the start or the end of a database's session: its connection. */
+  conn: z.optional(z.number()),
   /** What each Prometheus has written down since the event before: samples.ts. */
   samples: z.optional(z.array(z.object({ process: z.string(), text: z.string() }))),
 })

@@ -184,7 +184,7 @@ export type ProcessOutput =
   /** An event of a serverless function. */
   | { kind: 'function'; fact: FunctionFact }
   /** An event inside a database. */
-  | { kind: 'database'; fact: DatabaseFact }
+  | { kind: 'database'; fact: DatabaseFact; fd?: number }
   /** A model has run. `work` tells for which request. */
   | { kind: 'model'; fact: ModelFact; work?: Work }
   /**

@@ -9,6 +9,7 @@ import type { OutsideWorld } from '../contract/world.ts'
 import type { Log } from './log.ts'
 import { push, remove } from '../lib/priority-queue.ts'
 import { nextFloat, seedStream } from '../lib/random.ts'
+import { takeTripNotes } from './net/trip-notes.ts'
 import type { KernelEventBody, ProcessState, State } from './state.ts'
 
 export type WorldRequest = Pick<RunRequest, 'lab' | 'seed' | 'epoch' | 'limits' | 'files' | 'commands'>
@@ -49,6 +50,8 @@ export function emit<K extends EventKind>(k: Kernel, kind: K, process: string, f
   const event = { seq: k.log.length, t: k.state.now, process, kind, ...fields } as unknown as LabEvent
   if (k.state.unwanted.length > 0) event.aside = { ...event.aside, unwanted: k.state.unwanted.splice(0) }
   if (k.state.samples.length > 0) event.aside = { ...event.aside, samples: k.state.samples.splice(0) }
+  const trips = k.state.trips.length > 0 && takeTripNotes(k.state)
+  if (trips) event.aside = { ...event.aside, trips }
   k.log.append(event)
 }
 

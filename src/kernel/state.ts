@@ -1,5 +1,5 @@
 import type { HttpRequest, TimedCommand } from '../contract/commands.ts'
-import type { WorkedOn } from '../contract/events.ts'
+import type { TripNote, WorkedOn } from '../contract/events.ts'
 import type { FaultScope, FaultSpec } from '../contract/faults.ts'
 import type { Files } from '../contract/files.ts'
 import type { EnvironmentStart, Errno, ProcessInput, ProcessSpec, StepResult } from '../contract/process.ts'
@@ -65,6 +65,8 @@ export interface State {
   unwanted: [...WorkedOn, Ns][]
   /** What servers have written down, for the log's next event. */
   samples: { process: string; text: string }[]
+  /** News of round trips to databases, for the log's next event. */
+  trips: TripNote[]
   cluster?: ClusterState
 }
 

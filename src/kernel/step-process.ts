@@ -8,6 +8,7 @@ import { stepCost } from './faults/slow-cpu.ts'
 import { strikesFile, strikesStep } from './faults/fault-triggers.ts'
 import { other } from './net/connection-state.ts'
 import { callerSends } from './net/grpc-tap.ts'
+import { tripSent } from './net/round-trips.ts'
 import { askDrained, resume, send, sendFin } from './net/tcp-transmission.ts'
 import { abort, close, dial, ephemeralPort } from './net/tcp-connection.ts'
 import { isAddress, isLoopback, lookUp } from './net/dns.ts'
@@ -150,7 +151,9 @@ class Writes {
     if (!conn) return
     const bytes = joined(parts.bytes)
     if (open.side === 0) {
-      noteSend(conn, this.#k.state.now, workedOn(this.#k, this.#process, parts.work))
+      const work = workedOn(this.#k, this.#process, parts.work)
+      noteSend(conn, this.#k.state.now, work)
+      tripSent(this.#k, conn, bytes, work)
       callerSends(this.#k, conn, bytes)
     }
     send(this.#k, conn, open.side, bytes)
@@ -212,7 +215,8 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       return
     case 'database': {
       const { kind, ...fields } = output.fact
-      emit(k, kind, process.name, fields as never)
+      const conn = output.fd === undefined ? undefined : process.fds.get(output.fd)?.conn
+      emit(k, kind, process.name, { ...fields, ...(conn !== undefined && { aside: { conn } }) } as never)
       return
     }
     case 'model':

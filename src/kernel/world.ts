@@ -427,6 +427,7 @@ function firstState(request: WorldRequest): State {
     abandoned: new Set(),
     unwanted: [],
     samples: [],
+    trips: [],
     ...(request.lab.cluster ? { cluster: { data: null, wake: null, disks: {} } } : {}),
   }
 }

@@ -40,6 +40,21 @@ export interface Conn {
   /** What the caller was working on at each send, and when the data that arrived last was sent. */
   sends: { sent: Ns; work: WorkedOn }[]
   heard: Ns
+  /** Null unless the server is PostgreSQL or Redis. */
+  trips: TripState | null
+}
+
+export interface TripState {
+  system: 'postgres' | 'redis'
+  /** The texts of prepared statements, by name. */
+  prepared: Map<string, string>
+  /** The request for which the latest round trip was made, and how many it had made here just before. */
+  work: WorkedOn | null
+  count: number
+  /** Its response has a recognisable end. Otherwise its first part counts as the end. */
+  hasEnd: boolean
+  /** over: none is being followed. */
+  phase: 'connecting' | 'asked' | 'answering' | 'over'
 }
 
 export interface TlsState {

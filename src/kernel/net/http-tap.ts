@@ -20,6 +20,7 @@ import {
 import type { Conn, Exchange, HttpState, Segment } from './connection-state.ts'
 import { failCalls, framesArrived, releaseCall, responseFramesArrived } from './grpc-tap.ts'
 import { isSpanExport, readSpans } from './otlp.ts'
+import { tripFailed } from './round-trips.ts'
 import { deliverData, deliverFin, send } from './tcp-transmission.ts'
 import { endTls, handshakeError, stripHandshake } from './tls.ts'
 import { CALL_ERRORS, withLostRequest } from '../../contract/call-errors.ts'
@@ -80,6 +81,7 @@ export function responseArrived(k: Kernel, conn: Conn, segment: Segment): void {
 /** Handles a FIN at the caller: it ends a body without a length, and fails any other exchange. */
 export function callerSawEnd(k: Kernel, conn: Conn): void {
   if (finish(conn.http.res) === 'end') complete(k, conn)
+  tripFailed(k, conn, CALL_ERRORS.closed)
   failExchanges(k, conn, CALL_ERRORS.closed)
   deliverFin(k, conn, 1)
 }

@@ -14,6 +14,7 @@ import { callerSawEnd, failExchanges, newHttp, requestArrived, responseArrived }
 import { freeWindow, arrivalOf, deliver, flush, newPipe, retransmit, sendFin } from './tcp-transmission.ts'
 import { linkOf } from './link.ts'
 import { canReach } from './outside-reach.ts'
+import { newTrips, tripConnected, tripConnects, tripFailed, tripHeard } from './round-trips.ts'
 import { newTls } from './tls.ts'
 import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
@@ -83,15 +84,17 @@ export function dial(k: Kernel, caller: Caller, toAddress: string, toPort: numbe
     copyOf: null,
     sends: [],
     heard: -1,
+    trips: newTrips(k, target),
   }
   k.state.conns.set(conn.id, conn)
+  tripConnects(k, conn, caller.work)
   if (!conn.quiet)
     emit(k, 'net.connect', caller.end.name, {
       conn: conn.id,
       from: caller.end.name,
       to: name,
       port,
-      aside: asideOf(caller.work),
+      aside: conn.trips ? { ...asideOf(caller.work), isToDatabase: true } : asideOf(caller.work),
     })
   if (refused) {
     const t = k.state.now + 2 * linkOf(conn).latency
@@ -182,6 +185,7 @@ export function onSynAck(k: Kernel, conn: Conn): void {
   if (conn.phase !== 'connecting') return
   const [near, far] = conn.ends
   conn.phase = 'open'
+  tripConnected(k, conn)
   if (!conn.quiet)
     emit(k, 'net.established', near.name, { conn: conn.id, from: near.name, to: far.name, port: far.port })
   deliver(k, conn, 0, {
@@ -196,6 +200,7 @@ export function onSynAck(k: Kernel, conn: Conn): void {
 
 export function onConnectFailed(k: Kernel, conn: Conn, errno: Errno, detail: string): void {
   const [near, far] = conn.ends
+  tripFailed(k, conn, detail)
   if (!conn.quiet)
     emit(k, 'net.refused', near.name, { conn: conn.id, from: near.name, to: far.name, port: far.port, detail })
   deliver(k, conn, 0, { kind: 'connect_failed', fd: near.fd, errno })
@@ -222,6 +227,7 @@ export function onSegment(k: Kernel, conn: Conn, dir: Side, segment: Segment): v
     if (segment.bytes) sendRst(k, conn, other(dir), 'sent to a connection that had been closed')
     return
   }
+  tripHeard(k, conn, dir, segment)
   if (dir === 0) {
     conn.heard = segment.sent
     requestArrived(k, conn, segment)
@@ -298,7 +304,10 @@ function leave(k: Kernel, conn: Conn, side: Side, why: string): void {
   conn.ends[side].state = 'dead'
   conn.closedBy ??= side
   release(k, conn.ends[side])
-  if (side === 0) failExchanges(k, conn, why)
+  if (side === 0) {
+    tripFailed(k, conn, why)
+    failExchanges(k, conn, why)
+  }
   if (side === 0 && conn.phase === 'connecting') conn.ends[1].state = 'dead'
   settle(k, conn)
 }

@@ -163,7 +163,7 @@ class PostgresProcess implements Process {
         const backend = (client.backend ??= await this.#server!.connect(client.peer, (output) =>
           this.#send(fd, client, output),
         ))
-        client.conversation ??= new Conversation(backend.pid, client.name, this.#tell)
+        client.conversation ??= new Conversation(backend.pid, client.name, this.#teller(fd))
         client.conversation.sent(bytes, this.#now / 1e6)
         backend.take(bytes)
         return
@@ -211,8 +211,11 @@ class PostgresProcess implements Process {
     this.#outputs.push({ kind: 'drain', fd })
   }
 
-  readonly #tell = (fact: DatabaseFact): void => {
-    this.#outputs.push({ kind: 'database', fact })
+  #teller(fd: number): (fact: DatabaseFact) => void {
+    return (fact) => {
+      const isOfSession = fact.kind === 'db.connect' || fact.kind === 'db.disconnect'
+      this.#outputs.push({ kind: 'database', fact, ...(isOfSession && { fd }) })
+    }
   }
 
   readonly #machine: ServerMachine = {
@@ -425,7 +428,12 @@ class PostgresProcess implements Process {
     this.#clients.clear()
     for (const { fd, pid, conversation: said, ...saved } of clients) {
       const backend = pid === undefined ? null : backends!.get(pid)!,
-        client: Client = { ...saved, backend, conversation: said && Conversation.from(said, this.#tell), waited: null }
+        client: Client = {
+          ...saved,
+          backend,
+          conversation: said && Conversation.from(said, this.#teller(fd)),
+          waited: null,
+        }
       if (backend) backend.onOutput = (output) => this.#send(fd, client, output)
       this.#clients.set(fd, client)
     }

@@ -35,8 +35,19 @@ export type * from './bus/model.ts'
 export { metConditions } from './step-conditions.ts'
 export { traces } from './traces/traces.ts'
 export { isOver, outcomeAt, type Span, type TracesView } from './traces/model.ts'
-export { causedBy, criticalPath, ownWork, wholeExtent, workedUntil, type Piece, type Stretch } from './traces/time.ts'
-export { whyOf, type Word } from './traces/root-cause.ts'
+export {
+  causedBy,
+  criticalPath,
+  lockWait,
+  ownWork,
+  wholeExtent,
+  workedUntil,
+  type Piece,
+  type Stretch,
+} from './traces/time.ts'
+export { whyOf } from './traces/root-cause.ts'
+export { shapeOf } from './traces/statement-summary.ts'
+export type { Word } from './traces/word.ts'
 export { readFilter } from './traces/filter.ts'
 export { bandOf, DRIFT, DRIFT_VALUES, psiOf, type DriftBand } from './models/drift.ts'
 export { modelsIn, type ModelView, type VersionView } from './models/models.ts'

@@ -71,7 +71,8 @@ const OUTCOMES: Record<string, Test> = {
   waiting: (span, now) => outcomeAt(span, now) === 'waiting',
 }
 
-const textOf = ({ name, from, to }: Span): string => `${name} ${from} ${to}`.toLowerCase()
+const textOf = ({ name, from, to, statement }: Span): string =>
+  `${name} ${from} ${to} ${statement?.text ?? ''} ${statement?.lock ? 'lock wait' : ''}`.toLowerCase()
 
 function readPair(key: string, operator: Operator, value: string): Test | string {
   const compare = COMPARE[operator]

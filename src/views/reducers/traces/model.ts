@@ -3,15 +3,15 @@ import type { Carried, Inbound } from '../parent-request.ts'
 import type { View } from '../reducer.ts'
 import { callErrorOf } from '../../../contract/call-error-kinds.ts'
 
-/** A call over HTTP, or a message over a bus to one of its readers. */
+/** A call over HTTP, a message over a bus to one of its readers, or a round trip to PostgreSQL or Redis. */
 export interface Span {
   /** Its index in `spans`. */
   id: number
-  kind: 'call' | 'message'
+  kind: 'call' | 'message' | 'statement'
   from: string
   /** The process that works on it. For a message that no reader has taken yet, its broker. */
   to: string
-  /** GET /orders/7, or the message's channel. '' while only the connection is known. */
+  /** GET /orders/7, SELECT orders, or the message's channel. '' while only the connection is known. */
   name: string
   /** The first event about it, the event of the request or message itself, and that of its end. */
   seq: number
@@ -42,6 +42,20 @@ export interface Span {
   children: Span[]
   /** The output of the service while it worked on it. */
   lines: Line[]
+  /** Present if it is of that kind. */
+  statement?: Statement
+}
+
+export interface Statement {
+  system: 'postgres' | 'redis'
+  /** All that was sent together. Null for connecting and signing in. */
+  text: string | null
+  rows: number | null
+  isNil: boolean
+  /** It waited for a lock. `behind`: the span of the request that was in its way, if it was a request. */
+  lock: { since: Ns; behind: number | null } | null
+  /** Its request made more round trips on this connection than are followed. */
+  isLastShown: boolean
 }
 
 /**
@@ -66,7 +80,7 @@ export interface TracesView extends View {
   spans: Span[]
   /** Spans that nothing in the lab caused, in the order in which they appear in the log. */
   roots: Span[]
-  /** Spans that have ended, in that order. */
+  /** Calls and messages that have ended, in that order. */
   ended: Span[]
   /** The ids of all spans that were exported. */
   seen: Set<string>
@@ -89,6 +103,11 @@ export interface TracesView extends View {
   asked: Map<string, Span>
   opened: Map<number, { span: Span; isEstablished: boolean }>
   exchanges: Map<number, Span>
+  /** The latest statement on each connection, and the connection of each session of a database. */
+  trips: Map<number, Span>
+  sessions: Map<string, number>
+  /** Statements that the database has finished, and whose responses are assumed to have arrived. */
+  assumed: Set<Span>
   /** By broker and message number. */
   messages: Map<string, Message>
   /** For each reader, the spans whose end it will not report. */

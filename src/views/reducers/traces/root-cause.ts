@@ -1,15 +1,14 @@
 import { isBrokerFault, isProcessFault } from '../../../contract/fault-targets.ts'
 import { MS, type Ns } from '../../../lib/time.ts'
 import { faultText } from '../describe.ts'
-import { strikes, touches, type FaultsView, type FaultView } from '../faults.ts'
+import { strikes, touches, type FaultsView } from '../faults.ts'
 import { statusText } from '../status.ts'
 import { blockedAt, type TimelineView } from '../timeline.ts'
 import { clockText, durationText, whoText } from '../units.ts'
 import { isOver, outcomeAt, type Span, type TracesView } from './model.ts'
-import { causedBy, criticalPath, workedUntil, type Piece, type Stretch } from './time.ts'
-
-/** A part of a sentence. Some parts link to a moment or to a fault. */
-export type Word = string | { text: string; moment: { seq: number; t: Ns } } | { text: string; fault: FaultView }
+import { lockedOut, spentInStatements } from './statement-cause.ts'
+import { causedBy, criticalPath, lockWait, workedUntil, type Piece, type Stretch } from './time.ts'
+import type { Word } from './word.ts'
 
 /** The data from which an explanation is made. */
 export interface Known {
@@ -22,13 +21,24 @@ export interface Known {
 /** Explains in sentences why a request was slow or failed: the call that caused it, and the fault behind that call. */
 export function whyOf(span: Span, known: Known): Word[][] {
   const { now } = known
-  const failure = outcomeAt(span, now) === 'ok' ? null : lastFailure(span, now)
+  const outcome = outcomeAt(span, now)
+  const isOwn = span.kind === 'statement' && outcome !== 'waiting'
+  const failure = outcome === 'ok' ? null : isOwn ? span : lastFailure(span, now)
   const sentences: Word[][] = []
   if (failure)
-    sentences.push(failed(failure, known), ...behind(failure, { from: failure.start, to: failure.end ?? now }, known))
+    sentences.push(
+      failed(failure, known),
+      ...(lockWait(failure, now) ? [lockedOut(failure, known.traces, now)] : []),
+      ...behind(failure, { from: failure.start, to: failure.end ?? now }, known),
+    )
   else {
-    const longest = longestOf(criticalPath(span, now))
-    if (longest) sentences.push(spent(longest, known), ...behind(longest.span, longest, known))
+    const path = criticalPath(span, now)
+    const longest = longestOf(path)
+    if (longest?.span.kind === 'statement') {
+      const pieces = path.filter((piece) => reasonOf(piece) === reasonOf(longest))
+      const during = { from: pieces[0]!.from, to: pieces.at(-1)!.to }
+      sentences.push(...spentInStatements(pieces, known.traces, now), ...behind(longest.span, during, known))
+    } else if (longest) sentences.push(spent(longest, known), ...behind(longest.span, longest, known))
   }
   const idle = workedForNobody(span, now)
   if (idle)
@@ -43,7 +53,7 @@ export function whyOf(span: Span, known: Known): Word[][] {
 /** The failed call that caused this failure: the last of the innermost ones. Null if the request failed by itself. */
 function lastFailure(span: Span, now: Ns): Span | null {
   const child = causedBy(span, now).findLast(
-    (called) => called.kind === 'call' && ['failed', 'gave up'].includes(outcomeAt(called, now)),
+    (called) => called.kind !== 'message' && ['failed', 'gave up'].includes(outcomeAt(called, now)),
   )
   if (child) return lastFailure(child, now) ?? child
   return null
@@ -66,18 +76,23 @@ function failed(span: Span, { traces, now }: Known): Word[] {
       { text: `gave up on ${to}`, moment },
       ` after ${durationText(moment.t - span.start)}${times}`,
     ]
-  if (error !== null) return [{ text: `The call to ${to} failed`, moment }, `${times}: ${error}`]
+  const what = span.statement?.text ? `${span.name} in ${to}` : `The call to ${to}`
+  if (error !== null) return [{ text: `${what} failed`, moment }, `${times}: ${error}`]
   return [
     { text: `${to} responded with ${span.grpcStatus ?? statusText(status!)}`, moment },
     fault === null ? times : `${times}: a fault sent that response`,
   ]
 }
 
+/** Pieces with the same reason count together. So does all the time that a service waits for one database. */
+const reasonOf = ({ what, span: { kind, from, to } }: Piece): string =>
+  `${kind === 'statement' ? kind : what} ${from} ${to}`
+
 /** The piece that took most of the time. */
 function longestOf(path: readonly Piece[]): (Piece & { time: Ns }) | null {
   const groups = new Map<string, Piece & { time: Ns }>()
   for (const piece of path) {
-    const key = `${piece.what} ${piece.span.from} ${piece.span.to}`
+    const key = reasonOf(piece)
     const time = piece.to - piece.from
     const group = groups.get(key)
     if (!group) groups.set(key, { ...piece, time })

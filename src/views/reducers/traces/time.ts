@@ -30,7 +30,7 @@ function isSo(children: readonly Span[], now: Ns): boolean {
 export function workedUntil(span: Span, now: Ns): Ns {
   if (span.answered !== null && span.answered <= now) return span.answered
   if (!isOver(span, now)) return now
-  if (span.error === null || span.kind === 'message') return span.end!
+  if (span.error === null || span.kind !== 'call') return span.end!
   return Math.min(
     now,
     Math.max(
@@ -55,12 +55,18 @@ export function wholeExtent(span: Span, now: Ns): Stretch {
   return { from, to }
 }
 
+/** The period from a statement's first wait for a lock to its response; null if it has not waited by `now`. */
+export function lockWait(span: Span, now: Ns): Stretch | null {
+  const from = span.statement?.lock?.since
+  return from === undefined || from > now ? null : { from, to: Math.max(from, workedUntil(span, now)) }
+}
+
 /** The periods in which the service that works on a span is busy itself and does not wait for others. */
 export function ownWork(span: Span, now: Ns): Stretch[] {
   if (span.arrived === null || span.arrived > now) return []
   const own: Stretch[] = []
   let at = span.arrived
-  const until = workedUntil(span, now)
+  const until = lockWait(span, now)?.from ?? workedUntil(span, now)
   for (const child of causedBy(span, now)) {
     if (child.kind === 'message') continue
     if (child.start > at) own.push({ from: at, to: Math.min(child.start, until) })
@@ -74,8 +80,11 @@ export function ownWork(span: Span, now: Ns): Stretch[] {
 /** A part of the time that a caller waited, and the reason. */
 export interface Piece extends Stretch {
   span: Span
-  /** way: the network between the two, including connecting. work: the service itself. lost: there was no response. */
-  what: 'way' | 'work' | 'lost'
+  /**
+   * way: the network between the two, including connecting. work: the service itself. lock: a lock in the database.
+   * lost: there was no response.
+   */
+  what: 'way' | 'work' | 'lock' | 'lost'
 }
 
 /**
@@ -87,7 +96,7 @@ export function criticalPath(span: Span, now: Ns): Piece[] {
   const walk = (at: Span, until: Ns): void => {
     let t = Math.min(until, isOver(at, now) ? at.end! : now)
     const waits = causedBy(at, now)
-      .filter(({ kind }) => kind === 'call')
+      .filter(({ kind }) => kind !== 'message')
       .map((child) => ({ child, end: isOver(child, now) ? child.end! : now }))
       .sort((a, b) => a.end - b.end)
     for (let next = waits.pop(); next !== undefined; next = waits.pop()) {
@@ -110,9 +119,11 @@ function phases(span: Span, from: Ns, to: Ns): Piece[] {
     return end > start ? [{ span, what, from: start, to: end }] : []
   }
   if (arrived === null) return piece(error === null ? 'way' : 'lost', from, to)
+  const locked = span.statement?.lock?.since
   return [
     ...piece('way', span.start, arrived),
-    ...piece('work', arrived, answered ?? Infinity),
+    ...piece('work', arrived, locked ?? answered ?? Infinity),
+    ...(locked === undefined ? [] : piece('lock', locked, answered ?? Infinity)),
     ...(answered === null ? [] : piece('way', answered, Infinity)),
   ]
 }

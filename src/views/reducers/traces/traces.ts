@@ -7,11 +7,12 @@ import { withSeconds } from '../units.ts'
 import { exportSpans } from './exported.ts'
 import { takeBus } from './messages.ts'
 import type { Span, TracesView } from './model.ts'
+import { reviseAssumed, takeDatabase, takeTrips } from './statements.ts'
 import { begin, causeOf, end, goOn, place, take, workOn } from './tree.ts'
 import { splitLostRequest } from '../../../contract/call-errors.ts'
 
 /**
- * Builds the tree of all calls and messages of a run, each below the one that caused it. The data comes from the
+ * Builds the tree of all calls, messages and statements of a run, each below the one that caused it. The data comes from the
  * network, so it does not depend on what programs export.
  */
 export const traces = reducer<TracesView>(
@@ -30,11 +31,16 @@ export const traces = reducer<TracesView>(
     asked: new Map(),
     opened: new Map(),
     exchanges: new Map(),
+    trips: new Map(),
+    sessions: new Map(),
+    assumed: new Set(),
     messages: new Map(),
     untold: new Map(),
   }),
   (state, event) => {
     if (event.aside?.unwanted) goOn(state, event.aside.unwanted)
+    if (event.aside?.trips) takeTrips(state, event.aside.trips, event.seq)
+    if (state.assumed.size > 0) reviseAssumed(state, event.t)
     if (event.aside?.spans && event.kind === 'http.request') exportSpans(state, event.from, event.aside.spans)
     switch (event.kind) {
       case 'process.start':
@@ -67,6 +73,11 @@ export const traces = reducer<TracesView>(
       case 'stdout':
       case 'stderr':
         return print(state, event)
+      case 'db.connect':
+      case 'db.disconnect':
+      case 'db.statement':
+      case 'db.wait':
+        return takeDatabase(state, event)
       case 'bus.produce':
       case 'bus.deliver':
       case 'bus.ack':
@@ -97,7 +108,7 @@ function ask(state: TracesView, { command, seq, t }: EventOf<'command'>): void {
  * databases and brokers are not calls.
  */
 function connect(state: TracesView, { from, to, conn, seq, t, aside }: EventOf<'net.connect'>): void {
-  if (!state.services.has(from) || state.servers.has(to)) return
+  if (!state.services.has(from) || state.servers.has(to) || aside?.isToDatabase) return
   const span = place(state, begin(state, 'call', { from, to }, { seq, start: t }), causeOf(state, from, t, { aside }))
   state.opened.set(conn, { span, isEstablished: false })
 }

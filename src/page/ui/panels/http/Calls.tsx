@@ -1,14 +1,22 @@
+import { useMemo } from 'react'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import {
+  causedBy,
   durationText,
   duration,
+  isOver,
   responseText,
+  shapeOf,
+  traces,
   whoText,
   type Attempt,
   type Exchange,
   type ExchangeLookup,
+  type Span,
 } from '../../../../views/reducers/index.ts'
+import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
+import { meaningAt, resultText } from '../traces/span-text.ts'
 import styles from './Responses.module.css'
 import { splitLostRequest } from '../../../../contract/call-errors.ts'
 
@@ -27,15 +35,46 @@ interface CallLine {
   t: Ns
 }
 
-/** Returns the calls made on behalf of an exchange in order, including those that failed at their connection. */
-export function callLines(exchange: Exchange, exchanges: ExchangeLookup): CallLine[] {
+/**
+ * Returns the calls made on behalf of an exchange in order, including those that failed at their connection.
+ * `statements`: its lines for databases, which already tell of connecting.
+ */
+export function callLines(exchange: Exchange, exchanges: ExchangeLookup, statements: CallLine[] = []): CallLine[] {
   const calls = exchange.children
     .map((id) => exchanges.byId.get(id))
     .filter((child) => child !== undefined)
     .map(ofCall)
-  return [...calls, ...exchange.attempts.map((attempt) => ofAttempt(attempt, exchange.ended !== null))].sort(
-    (a, b) => a.t - b.t || a.seq - b.seq,
-  )
+  const attempts = exchange.attempts
+    .filter(({ to }) => !statements.some((line) => line.to === to))
+    .map((attempt) => ofAttempt(attempt, exchange.ended !== null))
+  return [...calls, ...attempts, ...statements].sort((a, b) => a.t - b.t || a.seq - b.seq)
+}
+
+/** Returns the statements of a request. Successful ones of the same shape in a row share a line. */
+export function statementLines(request: Span, now: Ns): CallLine[] {
+  const runs: Span[][] = []
+  const isPlain = (span: Span) => span.kind === 'statement' && isOver(span, now) && meaningAt(span, now) === null
+  for (const span of causedBy(request, now)) {
+    const [before] = runs.at(-1) ?? []
+    if (before && isPlain(before) && isPlain(span) && shapeOf(before) === shapeOf(span)) runs.at(-1)!.push(span)
+    else runs.push([span])
+  }
+  return runs
+    .filter(([first]) => first!.kind === 'statement')
+    .map((run) => {
+      const first = run[0]!
+      return {
+        key: `s${first.id}`,
+        from: first.from,
+        to: first.to,
+        what: first.name,
+        result: run.length > 1 ? `${run.length} times` : resultText(first, now),
+        failed: meaningAt(first, now) === 'failed',
+        took: isOver(first, now) ? run.reduce((sum, { start, end }) => sum + end! - start, 0) : null,
+        seq: first.seq,
+        t: first.start,
+      }
+    })
 }
 
 const ofCall = (call: Exchange): CallLine => ({
@@ -51,12 +90,12 @@ const ofCall = (call: Exchange): CallLine => ({
 })
 
 /**
- * `isOver`: the exchange has ended. A connection that is still open is then one that the service keeps, for example to
+ * `hasEnded`: the exchange has ended. A connection that is still open is then one that the service keeps, for example to
  * a broker.
  */
-function ofAttempt({ conn, seq, from, to, t, ended, error, established }: Attempt, isOver: boolean): CallLine {
+function ofAttempt({ conn, seq, from, to, t, ended, error, established }: Attempt, hasEnded: boolean): CallLine {
   const lost = splitLostRequest(error ?? '')
-  const isKept = isOver && established && ended === null
+  const isKept = hasEnded && established && ended === null
   return {
     key: `c${conn} ${seq}`,
     from,
@@ -77,7 +116,13 @@ function ofAttempt({ conn, seq, from, to, t, ended, error, established }: Attemp
 /** The calls made on behalf of this exchange, if the log identifies them without doubt. */
 export function Calls({ exchange, exchanges }: { exchange: Exchange; exchanges: ExchangeLookup }) {
   const { ui } = useLessonStores()
-  const lines = callLines(exchange, exchanges)
+  const moment = useMoment()
+  const { spans } = useWholeView(traces, moment)
+  const request = useMemo(
+    () => spans.findLast(({ kind, sentSeq }) => kind === 'call' && sentSeq === exchange.seq),
+    [spans, exchange.seq],
+  )
+  const lines = callLines(exchange, exchanges, request && statementLines(request, moment.now))
   if (lines.length === 0) return null
   return (
     <div className={styles.calls}>

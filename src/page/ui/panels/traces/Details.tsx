@@ -52,6 +52,10 @@ export function Details({
         <X aria-hidden />
       </IconButton>
       <Why span={span} known={known} />
+      {span.statement?.text && <pre className={styles.statement}>{span.statement.text}</pre>}
+      {[span, ...span.children].some(({ statement }) => statement?.isLastShown) && (
+        <p className={styles.hint}>This request made more than 1,000 round trips in a row. The rest are not shown.</p>
+      )}
       {span.exported !== null && (
         <p className={styles.hint}>{span.to} exported a span for it (OpenTelemetry): the line above the bar.</p>
       )}
@@ -70,7 +74,7 @@ export function Details({
           size="sm"
           variant="quiet"
           icon={<ScrollText aria-hidden />}
-          onPress={() => ui.getState().showLogs({ span: span.id, log })}
+          onPress={() => ui.getState().showLogs({ span: span.statement ? span.parent! : span.id, log })}
         >
           Logs
         </Button>

@@ -1,6 +1,6 @@
 import { Mail } from 'lucide-react'
 import { memo } from 'react'
-import { whoText } from '../../../../views/reducers/index.ts'
+import { whoText, type Span } from '../../../../views/reducers/index.ts'
 import { classes, type Meaning } from '../../design/index.ts'
 import { wordsAt } from './row-markers.ts'
 import styles from './TracesPanel.module.css'
@@ -12,7 +12,7 @@ interface TraceRowProps {
   depth: number
   hasMore: boolean
   isOpen: boolean
-  isMessage: boolean
+  kind: Span['kind']
   from: string
   to: string
   what: string
@@ -34,7 +34,7 @@ export const TraceRow = memo(
     depth,
     hasMore,
     isOpen,
-    isMessage,
+    kind,
     from,
     to,
     what,
@@ -56,12 +56,13 @@ export const TraceRow = memo(
         aria-setsize={size}
         aria-selected={isSelected}
         {...(hasMore ? { 'aria-expanded': isOpen } : {})}
-        className={classes(styles.row, depth > 0 && styles.child)}
+        className={classes(styles.row, depth > 0 && kind !== 'statement' && styles.child)}
       >
         {/* With spaces between them, the words are also the row's name for a screen reader. */}
         <span className={styles.name} style={{ paddingLeft: wordsAt(depth, meaning) }}>
-          <b className={meaning === null ? undefined : styles[meaning]}>{result}</b> {isMessage && <Mail aria-hidden />}{' '}
-          <span className={styles.callee}>{depth > 0 ? to : ''}</span> <span className={styles.what}>{what}</span>{' '}
+          <b className={meaning === null ? undefined : styles[meaning]}>{result}</b>{' '}
+          {kind === 'message' && <Mail aria-hidden />} <span className={styles.callee}>{depth > 0 ? to : ''}</span>{' '}
+          <span className={styles.what}>{what}</span>{' '}
         </span>
         <span className={styles.took}>{took}</span>
       </div>

@@ -140,7 +140,7 @@ function Traces({ moment, log }: { moment: Moment; log: string }) {
                     depth={depth}
                     hasMore={hasMore}
                     isOpen={isOpen}
-                    isMessage={span.kind === 'message'}
+                    kind={span.kind}
                     from={span.from}
                     to={span.to}
                     what={whatText(span)}

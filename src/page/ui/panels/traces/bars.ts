@@ -1,6 +1,7 @@
 import type { Ns } from '../../../../lib/time.ts'
 import {
   isOver,
+  lockWait,
   outcomeAt,
   ownWork,
   workedUntil,
@@ -78,6 +79,8 @@ class Bar {
       6,
       hasFailed ? this.#colours.failed : this.#colours.work,
     )
+    const locked = lockWait(span, now)
+    if (locked) this.#each([locked], -3, 6, this.#colours.degraded)
     if (idleUntil > end) this.#forNobody({ from: Math.max(end, span.arrived ?? 0), to: idleUntil })
     this.#each(
       path.filter((piece) => piece.span === span),

@@ -28,9 +28,9 @@ export function stepsOf(root: Span, now: Ns): Step[] {
       isFailed: error !== null && arrived === null,
     })
     for (const child of causedBy(span, now)) put(child)
-    if (isOver(span, now) && (kind === 'call' || arrived !== null)) {
+    if (isOver(span, now) && (kind !== 'message' || arrived !== null)) {
       // If the caller gave up, there is no response from the other side.
-      const [sender, reader] = answered === null && kind === 'call' ? [from, from] : [to, from]
+      const [sender, reader] = answered === null && kind !== 'message' ? [from, from] : [to, from]
       steps.push({
         from: sender,
         to: reader,
