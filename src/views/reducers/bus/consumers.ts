@@ -32,10 +32,23 @@ function fits(filter: string[], subject: string[]): boolean {
 
 const SETTLED: ReadonlySet<string> = new Set(['acknowledged', 'rejected', 'given up', 'dead'])
 
+const hasSettled = (reader: ReaderView, { steps }: Message): boolean =>
+  steps.some(({ kind, queue }) => queue === reader.queue && SETTLED.has(kind))
+
+/** Whether a message counts towards a reader's lag. */
+export function isUnsettled(lane: Lane, reader: ReaderView, message: Message): boolean {
+  if (lane.transient) return false
+  if (lane.partition !== null) return typeof message.offset === 'number' && message.offset >= reader.done
+  if (!lane.inside.has(message.id)) return false
+  return (
+    reader.queue === lane.id || (message.id >= reader.from && isFor(reader, message) && !hasSettled(reader, message))
+  )
+}
+
 /** Handles a message that has left its stream. Readers that have not reached it never will. */
 export function passOver(lane: Lane, message: Message): void {
   for (const reader of lane.readers.values()) {
-    const settled = message.steps.some(({ kind, queue }) => queue === reader.queue && SETTLED.has(kind))
+    const settled = hasSettled(reader, message)
     if (reader.queue === lane.id || settled || message.id < reader.from || !isFor(reader, message)) continue
     reader.done++
     reader.unacked.delete(message.id)

@@ -4,6 +4,7 @@ import type { LabEvent } from '../../../../src/contract/events.ts'
 import { bus, type BrokerView, type GroupView } from '../../../../src/views/reducers/index.ts'
 import { channelsOf, firstMessage } from '../../../../src/page/ui/panels/bus/channels.ts'
 import { groupText } from '../../../../src/page/ui/panels/bus/groups.ts'
+import { lagsOf, stillAwaited } from '../../../../src/page/ui/panels/bus/lag.ts'
 
 const group = (members: GroupView['members'], more: Partial<GroupView> = {}): GroupView => ({
   name: 'g',
@@ -107,5 +108,50 @@ describe('a message by hand begins', () => {
       ['shop'],
       { channel: '', routing: 'bills', key: null, headers: [], body: '' },
     ])
+  })
+})
+
+describe('[B6] lag', () => {
+  const brokerOf = (...facts: object[]): BrokerView =>
+    bus
+      .apply(
+        bus.create(),
+        facts.map((fact, seq) => ({ seq, t: seq, process: 'broker', ...fact }) as LabEvent),
+      )
+      .brokers.get('broker')!
+  const made = { kind: 'bus.produce', from: 'shop', key: null, headers: [], body: { text: '', size: 0 } }
+
+  it('is told of each Kafka group, and a message waits for the slower one', () => {
+    const place = { system: 'kafka', channel: 'orders', partition: 0 }
+    const deliver = (queue: string, offset: number) => ({
+      kind: 'bus.deliver',
+      ...place,
+      message: offset + 1,
+      queue,
+      to: `${queue}-1`,
+      offset,
+      attempt: 1,
+    })
+    const commit = (queue: string, offset: number) => ({
+      kind: 'bus.ack',
+      ...place,
+      message: 0,
+      queue,
+      from: `${queue}-1`,
+      offset,
+      outcome: 'commit',
+    })
+    const broker = brokerOf(
+      ...[0, 1, 2].map((offset) => ({ ...made, ...place, message: offset + 1, offset })),
+      deliver('shipping', 0),
+      commit('shipping', 1),
+      ...[0, 1, 2].map((offset) => deliver('mails', offset)),
+      commit('mails', 3),
+    )
+    expect(lagsOf(broker.lanes.get('orders/0')!)).toEqual([
+      { reader: 'shipping', waiting: 2 },
+      { reader: 'mails', waiting: 0 },
+    ])
+    expect(broker.list.map((message) => stillAwaited(broker, message))).toEqual([[], ['shipping'], ['shipping']])
   })
 })

@@ -159,6 +159,7 @@ function Bus({
           <div className={styles.body}>
             <div className={styles.list}>
               <Messages
+                broker={broker}
                 list={list}
                 selected={selected}
                 filtered={wanted !== '' || lane !== undefined}

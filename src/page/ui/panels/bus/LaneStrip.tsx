@@ -1,9 +1,11 @@
-import { lagOf, type BrokerView, type Lane } from '../../../../views/reducers/index.ts'
+import { Fragment } from 'react'
+import type { BrokerView } from '../../../../views/reducers/index.ts'
 import { SYSTEM } from './broker-terms.ts'
 import { lanesOf } from './channels.ts'
+import { lagsOf } from './lag.ts'
 import styles from './BusPanel.module.css'
 
-/** The queues or partitions in one line, each with its readers and its backlog. Pressing one shows its messages. */
+/** The queues or partitions in one line, each with its readers and their lag. Pressing one shows its messages. */
 export function LaneStrip({
   broker,
   selected,
@@ -18,8 +20,7 @@ export function LaneStrip({
   return (
     <div className={styles.strip} role="group" aria-label={`Filter by ${SYSTEM[broker.system].lane.toLowerCase()}`}>
       {lanes.map((lane) => {
-        const readers = [...new Set([...lane.readers.values()].map(({ owner }) => owner).filter(Boolean))]
-        const waiting = backlogOf(lane)
+        const lags = lagsOf(lane)
         return (
           <button
             key={lane.id}
@@ -28,17 +29,19 @@ export function LaneStrip({
             onClick={() => onSelect(lane.id === selected ? '' : lane.id)}
           >
             <b>{lane.partition === null ? lane.channel : `${lane.channel}/${lane.partition}`}</b>
-            {readers.length > 0 && ` read by ${readers.join(', ')}`}
-            {waiting > 0 && <span className={styles.unacked}>{` ${waiting} waiting`}</span>}
+            {lags.map(({ reader, waiting }, i) => (
+              <Fragment key={reader}>
+                {reader !== '' && `${i === 0 ? ' read by' : ','} ${reader}`}
+                {waiting > 0 ? (
+                  <span className={styles.unacked}>{` (${waiting} waiting)`}</span>
+                ) : (
+                  lags.length > 1 && !lane.transient && ' (up to date)'
+                )}
+              </Fragment>
+            ))}
           </button>
         )
       })}
     </div>
   )
 }
-
-/** How many messages the slowest reader has yet to settle. */
-const backlogOf = (lane: Lane): number =>
-  lane.readers.size === 0 && lane.partition === null
-    ? lane.inside.size
-    : Math.max(0, ...[...lane.readers.values()].map((reader) => lagOf(lane, reader)))

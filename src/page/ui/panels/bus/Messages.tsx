@@ -1,15 +1,17 @@
 import { Inbox } from 'lucide-react'
 import type { KeyboardEvent } from 'react'
-import { bytesText, clockText, durationText, type Message } from '../../../../views/reducers/index.ts'
+import { bytesText, clockText, durationText, type BrokerView, type Message } from '../../../../views/reducers/index.ts'
 import { EmptyState, Mark } from '../../design/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
 import { useRowHeight } from '../parts/row-height.ts'
 import { VirtualList } from '../parts/VirtualList.tsx'
 import { outcomeOf, placeOf, STATE } from './broker-terms.ts'
+import { stillAwaited } from './lag.ts'
 import styles from './BusPanel.module.css'
 
 /** The messages of a broker, oldest first, each with its history in a line. */
 export function Messages({
+  broker,
   list,
   selected,
   filtered,
@@ -17,6 +19,7 @@ export function Messages({
   moment,
   onSelect,
 }: {
+  broker: BrokerView
   list: readonly Message[]
   selected: number | null
   filtered: boolean
@@ -66,6 +69,7 @@ export function Messages({
       row={(message, index) => (
         <Row
           message={message}
+          awaited={stillAwaited(broker, message)}
           position={index + 1}
           size={list.length}
           selected={message.id === selected}
@@ -78,12 +82,15 @@ export function Messages({
 
 function Row({
   message,
+  awaited,
   position,
   size,
   selected,
   onSelect,
 }: {
   message: Message
+  /** Readers that are behind the one which has finished with it. */
+  awaited: string[]
   position: number
   size: number
   selected: boolean
@@ -115,12 +122,19 @@ function Row({
       <span className={styles.text} title={message.body.text.slice(0, 500)}>
         {message.body.size === 0 ? bytesText(0) : message.body.text}
       </span>
-      <span className={styles.outcome}>
-        {meaning !== null && <Mark meaning={meaning} />}
-        {outcomeOf(message)}
-        {delivered && message.attempts > 1 && `, attempt ${message.attempts}`}
-        {last.t > message.t && <span className={styles.took}> +{durationText(last.t - message.t)}</span>}
-      </span>
+      {awaited.length > 0 ? (
+        <span className={styles.outcome} title={`Already ${outcomeOf(message)}`}>
+          <Mark meaning="degraded" />
+          waiting for {awaited.join(', ')}
+        </span>
+      ) : (
+        <span className={styles.outcome}>
+          {meaning !== null && <Mark meaning={meaning} />}
+          {outcomeOf(message)}
+          {delivered && message.attempts > 1 && `, attempt ${message.attempts}`}
+          {last.t > message.t && <span className={styles.took}> +{durationText(last.t - message.t)}</span>}
+        </span>
+      )}
     </div>
   )
 }
