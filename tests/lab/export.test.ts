@@ -4,6 +4,8 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { parseDocument } from 'yaml'
 import { projectOf } from '../../src/page/app/export-project.ts'
+import { loadLessons } from '../../src/course/lesson/load.ts'
+import { repositoryFiles } from '../../src/page/stores/milestones.ts'
 import { readKit } from '../../src/node/python-sources.ts'
 import { readExported } from '../../src/cli/commands/export.ts'
 import { textsOf } from '../../src/contract/files.ts'
@@ -120,14 +122,66 @@ describe('a project for one’s own machine', () => {
 
   it('never pins both functions-framework and cloudevents, whose versions in the sandbox conflict', () => {
     const pinnedIn = (list: string | undefined) => list!.match(/^(cloudevents|functions-framework)(?===)/gm)
-    expect(pinnedIn(project['orders/requirements.txt'])).toEqual(['cloudevents'])
     const pins = pinsIn('cloudevents==2.2.0\nfunctions-framework==3.10.2\n')
     const orders = lab.services[0]!
+    const events = { ...files, 'orders/events.py': 'import cloudevents\n' }
+    expect(pinnedIn(imageOf('orders', [orders], events, pins)['orders/requirements.txt'])).toEqual(['cloudevents'])
     for (const image of [
-      imageOf('orders', [{ ...orders, command: ['functions-framework', '--target=hello'] }], files, pins),
-      imageOf('orders', [orders], { ...files, 'orders/main.py': 'import functions_framework\n' }, pins),
+      imageOf('orders', [{ ...orders, command: ['functions-framework', '--target=hello'] }], events, pins),
+      imageOf('orders', [orders], { ...events, 'orders/main.py': 'import functions_framework\n' }, pins),
     ])
       expect(pinnedIn(image['orders/requirements.txt'])).toEqual(['functions-framework'])
+  })
+
+  it.each<[string, Record<string, string>, string]>([
+    ['', {}, 'uvicorn'],
+    [
+      'import os, yaml as y, jwt\ndef f():\n    from redis.asyncio import Redis\n# import flask',
+      {},
+      'pyjwt pyyaml redis uvicorn',
+    ],
+    [
+      'from fastapi import Form\nfrom pydantic import EmailStr\na = Form()',
+      {},
+      'email-validator fastapi pydantic python-multipart uvicorn',
+    ],
+    [
+      'from sqlmodel import create_engine',
+      { URL: 'postgresql+psycopg://db/shop' },
+      'psycopg[binary] sqlalchemy[asyncio] sqlmodel uvicorn',
+    ],
+    ['from faststream.kafka import KafkaBroker', {}, 'aiokafka faststream[cli] uvicorn'],
+  ])('[PG13] a service without a list of packages gets those that it uses: %j', (main, environment, names) => {
+    const service = { ...lab.services[0]!, environment }
+    const image = imageOf('orders', [service], { ...files, 'orders/main.py': main }, pinsIn(kit.lock))
+    expect(image['orders/requirements.txt']!.match(/^\S+(?===)/gm)!.join(' ')).toBe(names)
+  })
+
+  it('[PG13] a service that chooses its imports while it runs gets all packages', () => {
+    const own = { ...files, 'orders/main.py': 'import importlib\nimportlib.import_module(name)' }
+    const list = imageOf('orders', [lab.services[0]!], own, pinsIn(kit.lock))['orders/requirements.txt']!
+    expect(list.split('\n').length).toBeGreaterThan(100)
+  })
+
+  it('[D18] a milestone lists the learner’s files, and its diagram has no client that calls a partner', async () => {
+    const milestones = (await loadLessons(path.join(ROOT, 'lessons'))).filter(({ lesson }) => lesson.milestone)
+    expect(milestones).toHaveLength(6)
+    for (const { lesson } of milestones) {
+      const asked: string[] = []
+      await repositoryFiles(lesson, ({ requests }) => {
+        asked.push(...requests.map(({ url }) => new URL(url).hostname))
+        return Promise.resolve({ id: '', seed: 1, events: [] })
+      })
+      expect([...new Set(asked)], lesson.id).toEqual(['api'])
+    }
+    const { lesson } = milestones[1]!
+    const made = textsOf(projectOf(lesson, { ...lesson.start, ...lesson.solution }, false))
+    const [, own, given, added] = /## Which files are yours\n\n(.*?)\n\n(.*?)\n\n(.*?)\n/s.exec(made['FAULTLINE.md']!)!
+    expect(own!.match(/(?<=`)[^`\n]+(?=`)/g)).toEqual(Object.keys(lesson.solution).sort())
+    expect(given).toBe('The lesson gave you `checks/`, `compose.yaml`, `contract/`, `partners/`.')
+    expect(added).toBe(
+      'The download added `.dockerignore`, `FAULTLINE.md`, `compose.override.yaml`, `faultline/`, `pytest.ini`.',
+    )
   })
 
   it('a Dockerfile installs what the service declares, and the server that its command names', () => {
@@ -137,7 +191,7 @@ describe('a project for one’s own machine', () => {
     ])
     const [orders] = lab.services
     const made = (more: Record<string, string>) => imageOf('orders', [orders!], { ...files, ...more }, pins)
-    expect(made({})['orders/requirements.txt']).toContain('\nuvicorn==0.58\nfastapi-cli==0.1\n')
+    expect(made({})['orders/requirements.txt']).toMatch(/\nuvicorn==0.58\n$/)
     const declared = made({ 'orders/requirements.txt': 'fastapi\n' })
     expect(Object.keys(declared)).toEqual(['orders/Dockerfile'])
     expect(declared['orders/Dockerfile']).toMatch(

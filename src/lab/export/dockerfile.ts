@@ -1,5 +1,6 @@
 import { textOf, type Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
+import { importedPackages } from './imported-packages.ts'
 
 /** Programs for healthchecks that python:3.14-slim lacks, with their Debian packages. */
 const HEALTH_PROGRAMS: Record<string, string> = {
@@ -12,8 +13,12 @@ const HEALTH_PROGRAMS: Record<string, string> = {
 /** Programs whose package has another name. */
 const PACKAGE_OF: Record<string, string> = { fastapi: 'fastapi-cli', faststream: 'faststream[cli]' }
 
-/** Packages that need an extra, because the sandbox has a stand-in for it (greenlet, libpq). */
-const WITH_EXTRA: Record<string, string> = { sqlalchemy: 'sqlalchemy[asyncio]', psycopg: 'psycopg[binary]' }
+/** Packages that need an extra, because the sandbox has a stand-in for it (greenlet, libpq) or has it anyway. */
+const WITH_EXTRA: Record<string, string> = {
+  sqlalchemy: 'sqlalchemy[asyncio]',
+  psycopg: 'psycopg[binary]',
+  faststream: 'faststream[cli]',
+}
 
 const placeIn =
   (context: string) =>
@@ -65,7 +70,11 @@ export function imageOf(
       '',
     ].join('\n'),
     ...(install === null && {
-      [at('requirements.txt')]: requirementsOf(pins, usesFunctionsFramework(at(''), programs, files)),
+      [at('requirements.txt')]: requirementsOf(
+        pins,
+        importedPackages(context, services, files, [...pins.keys()]),
+        usesFunctionsFramework(at(''), programs, files),
+      ),
     }),
   }
 }
@@ -75,12 +84,18 @@ const usesFunctionsFramework = (folder: string, programs: readonly string[], fil
   Object.keys(files).some((name) => name.startsWith(folder) && textOf(files, name)?.includes('functions_framework'))
 
 /** functions-framework requires an earlier cloudevents than the sandbox's, so pip refuses a list that pins both. */
-function requirementsOf(pins: ReadonlyMap<string, string>, withFunctionsFramework: boolean): string {
+function requirementsOf(
+  pins: ReadonlyMap<string, string>,
+  used: readonly string[] | null,
+  withFunctionsFramework: boolean,
+): string {
   const leftOut = withFunctionsFramework ? 'cloudevents' : 'functions-framework'
   const lines = [...pins]
-    .filter(([name]) => name !== leftOut)
+    .filter(([name]) => name !== leftOut && (used === null || used.includes(name)))
     .map(([name, version]) => `${WITH_EXTRA[name] ?? name}==${version}\n`)
-  return `# All that the sandbox has, in its versions.\n${lines.join('')}`
+  const heading =
+    used === null ? 'All that the sandbox has, in its versions' : 'What the code uses, in the versions of the sandbox'
+  return `# ${heading}.\n${lines.join('')}`
 }
 
 const WITH_REQUIREMENTS = 'pip install --no-cache-dir -r requirements.txt'

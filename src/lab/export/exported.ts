@@ -7,6 +7,8 @@ export interface Exported {
   /** The title of the project's folder and README. */
   title: string
   files: Files
+  /** Those of the files that the learner has written, if the README is to list them. */
+  own?: readonly string[]
   lab: Lab
   checks: Files
   faults: readonly SavedFault[]

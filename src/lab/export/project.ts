@@ -9,6 +9,7 @@ import { obstacleIn } from './obstacles.ts'
 import { unwiredOverride, wire } from './override.ts'
 import { withPortsInUse } from './ports-in-use.ts'
 import { readmeOf } from './readme.ts'
+import { withWhoseFiles } from './whose-files.ts'
 
 /**
  * The files that every project includes: the pytest plugin and the tap (python/native and the fixture of
@@ -61,7 +62,10 @@ export function exportProject(given: Exported, kit: Kit): Files {
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
 
 /** The learner's own files stay as they are. */
-function withAdded({ title, files, checks }: Exported, generated: Record<string, string>): Files {
+function withAdded(exported: Exported, generated: Record<string, string>): Files {
+  const { title, files, checks } = exported
   const added = Object.fromEntries(Object.entries(generated).filter(([path]) => !Object.hasOwn(files, path)))
+  const readme = readmeName(files)
+  if (Object.hasOwn(added, readme)) added[readme] = withWhoseFiles(added[readme]!, exported, added)
   return { ...added, [MANIFEST]: json(manifestOf(title, added)), ...checks, ...files }
 }

@@ -1,4 +1,4 @@
-import type { Files } from '../../contract/files.ts'
+import { isSame, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { composeFileIn } from '../../lab/compose/compose-files.ts'
 import { defaultComposeFor } from '../../lab/compose/default-compose.ts'
@@ -23,12 +23,16 @@ const kit: Kit = {
  * [PG13] Turns a workspace into a project for the learner's own machine. If it has no lab that Docker or Kubernetes could run, returns
  * the files and the checks as they are.
  */
-export function projectOf({ title, checks, faults }: Lesson, files: Files, hasWorld: boolean): Files {
+export function projectOf({ title, checks, faults, start, milestone }: Lesson, files: Files, hasWorld: boolean): Files {
   // Compose ignores the functions of a SAM template, so they cannot be wired.
   const template = templateIn(files, 'root')
   const { lab } = readLab(Object.fromEntries(Object.entries(files).filter(([path]) => path !== template)))
   const isForCompose = composeFileIn(files) !== null || (template === null && defaultComposeFor(files, '') !== null)
+  const written = () =>
+    Object.keys(files)
+      .filter((path) => !isSame(start[path], files[path]))
+      .sort()
   return lab === null || !(isForCompose || lab.cluster)
     ? { ...checks, ...files }
-    : exportProject({ title, files, lab, checks, faults, hasWorld }, kit)
+    : exportProject({ title, files, lab, checks, faults, hasWorld, ...(milestone && { own: written() }) }, kit)
 }

@@ -76,7 +76,10 @@ const IGNORED = '__pycache__/\n.pytest_cache/\n.venv/\nnode_modules/\n'
 const SETTLE = 10
 
 /** [D18] What a repository has beside the project: a diagram from a run of its files, and a .gitignore. */
-export async function repositoryFiles({ requests }: Lesson, tryOut: TryOut): Promise<Files> {
+export async function repositoryFiles({ requests: saved, start }: Lesson, tryOut: TryOut): Promise<Files> {
+  // A lesson also lets the learner look into its partners, such as the payment provider. No client of the system does.
+  const partners = Object.keys(start).flatMap((path) => /^partners\/([^/]+)\//.exec(path)?.[1] ?? [])
+  const requests = saved.filter(({ url }) => !partners.includes(/^\w+:\/\/([^/:]*)/.exec(url)?.[1] ?? ''))
   const { events } = await tryOut({ faults: [], requests, settle: SETTLE })
   const text = `# Architecture
 
