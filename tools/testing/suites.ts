@@ -225,7 +225,7 @@ export const SUITES: Suite[] = [
   },
   {
     name: 'browser-workbench',
-    files: ['page-room', 'page-files', 'page-database', 'panel-map', 'panel-requests'].map(
+    files: ['page-room', 'page-files', 'page-database', 'page-observe', 'panel-map', 'panel-requests'].map(
       (name) => `tests/browser/${name}.spec.ts`,
     ),
   },

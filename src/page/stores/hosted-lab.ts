@@ -38,7 +38,7 @@ export async function openHosted(
     {
       lessonId: lesson.id,
       seed: 1,
-      pace: settings.getState().pace,
+
       files,
       joiner: (context) => new RunJoiner(context, join),
     },

@@ -49,7 +49,6 @@ export async function openShared(
   // A project's checks are among its files, but its services do not get them.
   const files = link.project === undefined ? all : () => servicesIn(all())
   const replay = { files: began, epoch: link.epoch ?? DEFAULT_EPOCH, commands: link.commands, until: link.until }
-  const { pace } = settings.getState()
   // If the link does not pin its packages, the receiver's choice of versions applies to the replay.
   let lock: ProjectFiles = {}
   const hasInit = link.processOne !== true && link.commands.some(({ command }) => command.type === 'stop')
@@ -58,7 +57,7 @@ export async function openShared(
     return hasInit ? Promise.resolve(reading).then(withInit) : reading
   }
   const run = createRun(
-    { lessonId: lesson.id, seed: link.seed, pace, files, ...(hasRun(link) ? { replay } : {}) },
+    { lessonId: lesson.id, seed: link.seed, files, ...(hasRun(link) ? { replay } : {}) },
     { ...ports, readLab },
   )
   // Somebody else's code passes these checks, so they do not count as the learner's progress.

@@ -44,7 +44,6 @@ export function openOwnRun(
     {
       lessonId: lesson.id,
       seed: lesson.seeds[0] ?? 1,
-      pace: settings.getState().pace,
       files,
       past: () => pastMoment(ui.getState(), run.store.getState()),
     },
@@ -79,11 +78,6 @@ export function openOwnRun(
         const { status } = run.store.getState()
         run.store.setState({ fallback: null, ...(status === 'failed' ? { status: 'idle', failure: null } : {}) })
       },
-    ),
-    onChange(
-      run.store,
-      (state) => state.speed,
-      (speed) => settings.getState().setPace(speed),
     ),
   ]
   return {

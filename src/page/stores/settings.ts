@@ -2,12 +2,11 @@ import * as z from 'zod/mini'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { paceSchema } from '../../contract/pace.ts'
 import { LAYOUTS, type Layout } from '../../contract/workbench.ts'
-import type { Pace } from './contract.ts'
 import type { SettingsStorage } from './ports.ts'
 
 export const settingsSchema = z.object({
   theme: z.enum(['system', 'light', 'dark']),
-  /** The pace that a run starts with. */
+  /** Part of the stored format, without effect: each lesson begins in real time. */
   pace: paceSchema,
   /** Sizes of the resizable panes by group, in per cent. */
   layout: z.record(z.string(), z.record(z.string(), z.number())),
@@ -52,7 +51,6 @@ export type ReadingPosition = Settings['reading'][string]
 
 export interface SettingsState extends Settings {
   setTheme(theme: Theme): void
-  setPace(pace: Pace): void
   setLayout(group: string, sizes: Record<string, number>): void
   /** Null leaves the choice to the lesson. */
   chooseLayout(lessonId: string, layout: Layout | null): void
@@ -107,7 +105,6 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     ...DEFAULT_SETTINGS,
     ...(stored.success ? stored.data : {}),
     setTheme: (theme) => set({ theme }),
-    setPace: (pace) => set({ pace }),
     setLayout: (group, sizes) => set({ layout: { ...get().layout, [group]: sizes } }),
     chooseLayout(lessonId, layout) {
       const { [lessonId]: _former, ...others } = get().layouts

@@ -73,6 +73,19 @@ describe('a run', () => {
     expect(runtime.last().steps).toBe(1)
   })
 
+  it('[M9] keeps its speed for Run again, but not for the next lesson', async () => {
+    const runtime = fakeRuntime()
+    const app = createStores({ cards: [], loadLesson: async () => lesson }, fakeBrowser().tab(runtime).ports)
+    const { run } = await app.openLesson(lesson)
+    await run.getState().start()
+    run.getState().setSpeed({ mode: 'paced', speed: 10 })
+    await run.getState().start()
+    expect(runtime.last().paces).toEqual([{ mode: 'paced', speed: 10 }])
+    const next = await app.openLesson({ ...lesson, id: `${lesson.id}-next` })
+    await next.run.getState().start()
+    expect(runtime.last().paces).toEqual([{ mode: 'paced', speed: 1 }])
+  })
+
   it('stays paused when another speed is chosen, and goes on at it', async () => {
     const { state, runtime } = await open()
     await state().start()

@@ -12,9 +12,8 @@ it('remembers what was chosen', () => {
   const first = createSettings(storage)
   first.getState().setTheme('dark')
   first.getState().setLayout('lesson', { prose: 20, code: 50, panels: 30 })
-  first.getState().setPace({ mode: 'max' })
   const second = createSettings(storage).getState()
-  expect(second).toMatchObject({ theme: 'dark', pace: { mode: 'max' }, layout: { lesson: { code: 50 } } })
+  expect(second).toMatchObject({ theme: 'dark', layout: { lesson: { code: 50 } } })
 })
 
 it('takes what does not fit as not chosen', () => {

@@ -10,7 +10,8 @@ import type { PastMoment } from './time-travel.ts'
 export interface RunInputs {
   lessonId: string
   seed: number
-  pace: Pace
+  /** Real time, unless given. */
+  pace?: Pace
   files(): ProjectFiles
   /** A recorded run to replay. The learner may continue from its end. */
   replay?: Replay

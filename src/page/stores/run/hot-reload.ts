@@ -44,12 +44,13 @@ export class HotReload {
     this.#phase = { name: 'idle' }
   }
 
-  /** Reads compose.yaml again. While a lab runs, only its problems are updated. */
+  /** Reads compose.yaml again. While a lab runs, the run keeps its own version. */
   async readLab(): Promise<void> {
     const { inputs, ports, set } = this.#context
     const files = inputs.files()
     const { lab, problems } = await labOf(files, ports)
-    if (defineSameLab(files, inputs.files())) set(this.#context.current.run === null ? { lab, problems } : { problems })
+    if (!defineSameLab(files, inputs.files())) return
+    set({ problems, ...(lab && { edited: lab }), ...(this.#context.current.run === null && { lab }) })
   }
 
   /** Restarts the services that contain an edited file now, and resolves to their names. */

@@ -37,6 +37,8 @@ export interface RunState {
    * problems.
    */
   lab: Lab | null
+  /** The workspace's lab when it last had no problems. Dashboards are drawn from it. */
+  edited: Lab | null
   /** The problems in the present compose.yaml. Nothing starts while there are any. */
   problems: readonly SourceProblem[]
   /**
@@ -136,13 +138,16 @@ export const statusAt = (pace: Pace): RunStatus => (pace.mode === 'paused' ? 'pa
 
 export const STOPPED_CLOCK: ClockState = { now: 0, steps: 0, pace: { mode: 'paused' }, idle: true }
 
-export const initialState = ({ seed, pace }: Pick<RunState, 'seed' | 'pace'>) =>
+const REAL_TIME: Speed = { mode: 'paced', speed: 1 }
+
+export const initialState = ({ seed, pace = REAL_TIME }: { seed: number; pace?: Pace }) =>
   ({
     status: 'idle',
     boot: null,
     failure: null,
     fallback: null,
     lab: null,
+    edited: null,
     problems: [],
     stale: false,
     held: [],
@@ -156,7 +161,7 @@ export const initialState = ({ seed, pace }: Pick<RunState, 'seed' | 'pace'>) =>
     stopsAt: null,
     seed,
     pace,
-    speed: isSpeed(pace) ? pace : { mode: 'paced', speed: 1 },
+    speed: isSpeed(pace) ? pace : REAL_TIME,
     clock: STOPPED_CLOCK,
     events: [],
     driven: false,

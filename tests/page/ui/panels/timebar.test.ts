@@ -66,7 +66,7 @@ describe('scale', () => {
 
   it.each([
     [12, '2 s'],
-    [120, '30 s'],
+    [120, '00:30'],
     [0.1, '0.02 s'],
     [7200, '01:00:00'],
   ])('ticks %d s with round moments', (seconds, text) => {
@@ -75,10 +75,20 @@ describe('scale', () => {
       tickText(
         at.find((t) => t > 0)!,
         step,
+        { from: 0, to: seconds * SECOND },
       ),
     ).toBe(seconds === 7200 ? '30:00' : text)
     expect(at.length).toBeLessThan(12)
   })
+})
+
+it.each([
+  [50, ['0 s', '15 s', '30 s', '45 s']],
+  [65, ['00:00', '00:15', '00:30', '00:45', '01:00']],
+])('[M9] an axis of %d s writes all its times in one way', (seconds, texts) => {
+  const range = { from: 0, to: seconds * SECOND }
+  const { at } = ticks({ from: 0, to: 65 * SECOND }, 5)
+  expect(at.filter((t) => t <= range.to).map((t) => tickText(t, 15 * SECOND, range))).toEqual(texts)
 })
 
 describe('lanesOf', () => {

@@ -165,7 +165,7 @@ const timeAxis = (scene: { current: Scene }): Pick<uPlot.Axis, 'align' | 'splits
       const { step } = marks(plot)
       const { from, to } = scene.current.range
       return splits.map((t) => {
-        const text = tickText(t * SECOND, step)
+        const text = tickText(t * SECOND, step, { from, to })
         return ((to - t * SECOND) / (to - from)) * plot.width < text.length * 6 ? '' : text
       })
     },

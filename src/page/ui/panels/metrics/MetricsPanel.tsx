@@ -12,6 +12,7 @@ import { useMoment, type Moment } from '../../workbench/time/moment.ts'
 import { AlertsView, useHasAlerts } from './alerts/AlertsView.tsx'
 import { Answers } from './ask/use-answer.tsx'
 import { DashboardsView, useHasGrafana } from './dashboards/DashboardsView.tsx'
+import { RangePicker } from './dashboards/RangePicker.tsx'
 import { ExploreBar, ExploreView } from './explore/ExploreView.tsx'
 import styles from './MetricsPanel.module.css'
 import { RangeField } from './services/RangeField.tsx'
@@ -38,7 +39,13 @@ const VIEWS: readonly Entry[] = [
   },
   { id: 'explore', title: 'Explore', purpose: 'query its metrics with PromQL', View: ExploreView, Bar: ExploreBar },
   { id: 'alerts', title: 'Alerts', purpose: 'see when its alerts fire', View: AlertsView },
-  { id: 'dashboards', title: 'Grafana dashboards', purpose: 'see its dashboards', View: DashboardsView },
+  {
+    id: 'dashboards',
+    title: 'Grafana dashboards',
+    purpose: 'see its dashboards',
+    View: DashboardsView,
+    Bar: RangePicker,
+  },
 ]
 
 /** The shortest time between two updates of a running lab, in ms. Nobody can read numbers that change every frame. */

@@ -3,6 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Order } from '../../../../views/metrics/service-table.ts'
 import { useLessonStores, type LessonStores } from '../../../stores/index.ts'
 import type { UiState } from '../../../stores/ui.ts'
+import type { DashboardRange } from './dashboards/range.ts'
 
 export type RangeName = 'latest' | 'whole' | 'zoom'
 
@@ -19,6 +20,8 @@ interface Memory {
   source: string | null
   /** The file of a dashboard; null for the first. */
   dashboard: string | null
+  /** As `range`, for dashboards. */
+  dashboardRange: { chosen: DashboardRange; zoom: UiState['range'] }
 }
 
 const INITIAL: Memory = {
@@ -29,6 +32,7 @@ const INITIAL: Memory = {
   isTable: false,
   source: null,
   dashboard: null,
+  dashboardRange: { chosen: 'whole', zoom: null },
 }
 
 const memories = new WeakMap<LessonStores, StoreApi<Memory>>()

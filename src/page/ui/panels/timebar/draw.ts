@@ -113,7 +113,7 @@ function drawAxis(
     ctx.fillStyle = colours.line
     ctx.fillRect(x - 0.5, rows.faults, 1, rows.axis - rows.faults - 8)
     ctx.fillStyle = colours.faint
-    const text = tickText(t, step)
+    const text = tickText(t, step, range)
     // A digit that is ten pixels high is 6 wide. Measuring the text would cost more than drawing the rest of the strip.
     if (x + text.length * 6 + 6 < width) ctx.fillText(text, x + 3, rows.axis)
   }
@@ -125,12 +125,9 @@ function drawAxis(
   ctx.fillRect(0, base, until, 1)
 }
 
-/** Formats a time as briefly as the step allows: 12 s, 1:30, 12.48 s. */
-export function tickText(t: Ns, step: Ns): string {
-  if (step >= SECOND) {
-    const text = clockText(t).slice(0, -4)
-    return t < 60 * SECOND && step < 60 * SECOND ? `${Math.round(t / SECOND)} s` : text
-  }
+/** Formats a time as briefly as the step allows, in one way for the whole axis: 12 s, 01:30, 12.48 s. */
+export function tickText(t: Ns, step: Ns, { to }: TimeRange): string {
+  if (step >= SECOND) return to < 60 * SECOND ? `${Math.round(t / SECOND)} s` : clockText(t).slice(0, -4)
   const digits = Math.min(6, Math.ceil(-Math.log10(step / SECOND) - 1e-9))
   return `${(t / SECOND).toFixed(digits)} s`
 }

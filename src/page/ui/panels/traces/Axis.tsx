@@ -31,7 +31,7 @@ export const Axis = memo(function Axis({ times }: { times: Times }) {
           .filter((t) => t <= last)
           .map((t, place) => (
             <span key={place} style={{ left: placed({ from: t, to: t }, range).left }}>
-              {tickText(t, step)}
+              {tickText(t, step, range)}
             </span>
           ))}
       </div>

@@ -57,7 +57,7 @@ export function AlertsView({ moment }: { moment: Moment }) {
             .filter((t) => t < range.to - marks.step / 2)
             .map((t) => (
               <span key={t} style={{ left: `${shareOf(range, t)}%` }}>
-                {tickText(t, marks.step)}
+                {tickText(t, marks.step, range)}
               </span>
             ))}
         </div>

@@ -9,17 +9,20 @@ import { Button, EmptyState } from '../../../design/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
 import { SelectField } from '../../parts/fields.tsx'
 import { useMemory } from '../memory.ts'
-import { useShownRange } from '../../charts/shown-range.ts'
 import { configsOf, dashboardsOf, type Shown } from './context.ts'
 import styles from './dashboards.module.css'
 import { PanelFrame } from './PanelFrame.tsx'
+import { useDashboardRange } from './RangePicker.tsx'
 import { VariableField } from './VariableField.tsx'
 
 export const useHasGrafana = (): boolean => configsOf(useRun((run) => run.lab)).length > 0
 
+/** The lab whose files Grafana has. It takes edits at once, unlike the rest of a running lab. */
+const useProvisioned = () => useRun(({ lab, edited }) => (configsOf(edited).length > 0 ? edited : lab))
+
 /** The dashboards that the lab's Grafana is provisioned with. */
 export function DashboardsView({ moment }: { moment: Moment }) {
-  const lab = useRun((run) => run.lab)
+  const lab = useProvisioned()
   const all = useMemo(() => dashboardsOf(lab), [lab])
   const [{ dashboard: wanted }, remember] = useMemory()
   const chosen = all.find(({ file }) => file === wanted) ?? all[0]
@@ -46,7 +49,9 @@ export function DashboardsView({ moment }: { moment: Moment }) {
 
 function DashboardView({ given, moment }: { given: GrafanaDashboard; moment: Moment }) {
   const lab = useRun((run) => run.lab)
-  const range = useShownRange(moment.end)
+  const provisioned = useProvisioned()
+  const mistake = useRun(({ problems }) => problems.find(({ file }) => file === given.file))
+  const range = useDashboardRange(moment)
   const { title, variables, panels, missing } = useMemo(() => readDashboard(given), [given])
   const [own, setOwn] = useState<Readonly<Record<string, string[]>>>({})
   const [resolved, setResolved] = useState<ReadonlyMap<string, Chosen>>(new Map())
@@ -58,7 +63,7 @@ function DashboardView({ given, moment }: { given: GrafanaDashboard; moment: Mom
   const first = moment.events[0]
   const shown: Shown = {
     lab,
-    sources: configsOf(lab).flatMap(({ sources }) => sources),
+    sources: configsOf(provisioned).flatMap(({ sources }) => sources),
     variables: resolved,
     range,
     moment,
@@ -74,6 +79,11 @@ function DashboardView({ given, moment }: { given: GrafanaDashboard; moment: Mom
   return (
     <>
       <h3>{title}</h3>
+      {mistake && (
+        <p
+          className={styles.note}
+        >{`This is the last valid version: ${given.file} has a mistake in line ${mistake.line}.`}</p>
+      )}
       {missing.length > 0 && <p className={styles.note}>{`Not drawn: ${missing.join(', ')}.`}</p>}
       <div className={styles.variables}>
         {variables.map((variable) => (
@@ -105,7 +115,7 @@ function DashboardView({ given, moment }: { given: GrafanaDashboard; moment: Mom
       )}
       {panels.length === 0 && (
         <EmptyState icon={<LayoutDashboard />} title="This dashboard is empty">
-          {`Add panels to ${given.file}, then run the lab again.`}
+          {`Add panels to ${given.file}.`}
         </EmptyState>
       )}
     </>

@@ -76,7 +76,8 @@ function Heatmap({
       if (i % Math.ceil(12 / row) === 0) ctx.fillText(buckets[i]!, 0, top + row / 2)
     }
     const marks = ticks(range, Math.max(1, width / 76))
-    for (const t of marks.at) if (xOf(t) + 24 < width) ctx.fillText(tickText(t, marks.step), xOf(t), height - FOOT / 2)
+    for (const t of marks.at)
+      if (xOf(t) + 24 < width) ctx.fillText(tickText(t, marks.step, range), xOf(t), height - FOOT / 2)
   })
   const keys = useTimeKeys({
     label,

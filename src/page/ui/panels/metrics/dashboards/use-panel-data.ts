@@ -56,7 +56,7 @@ export function usePanelData(panel: Panel, shown: Shown, isVisible: boolean): Pa
       if (one && 'hint' in one) hint ||= one.hint
     }
     return { series, failures, hint }
-  }, [answer, asked.map(({ expression }) => expression).join('\n')])
+  }, [answer, panel, asked.map(({ expression }) => expression).join('\n')])
   return {
     ...answered,
     isWaiting: answer === null && questions.length > 0,
