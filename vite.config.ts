@@ -50,6 +50,10 @@ const groups = (
 const RARELY_LOADED =
   /(^|\/)(SchoolPages|InSchool|SmallFrame|WorkBars|HandIn|exam|work|report-check-run|(Manual|SelfTest|Certificate|Verify)Page|(Places|Report)Dialog|GitHubLink|BackupReminder|backup-storage|progress-transfer|hosted-lab|open-copy|download|swarm-file|readme|unit-tests|self-test|web-container|export-project)-[\w-]{8}\.js$/
 
+/** The same for what loads in idle time or on a click, and needs only small files besides. */
+const NEVER_URGENT =
+  /(^|\/)(python|Dots|SidebarViews|files-menu|FileBeside|copy-link|SolutionDialog|FolderProse|MilestoneFiles|Passed|announce-lab|\w+Notices|WentBack|RunsElsewhere)-[\w-]{8}\.js$/
+
 function testProjects(): TestProjectConfiguration[] {
   const files = testFiles().filter((file) => runnerOf(file) === 'node')
   return Object.entries(byIsolation(files)).map(([name, include]) => ({
@@ -82,7 +86,9 @@ export default defineConfig(({ mode }) => ({
   worker: { format: 'es', plugins: () => [libraries.plugin()] },
   build: {
     target: 'es2023',
-    modulePreload: { resolveDependencies: (file, imports) => (RARELY_LOADED.test(file) ? [] : imports) },
+    modulePreload: {
+      resolveDependencies: (file, imports) => (RARELY_LOADED.test(file) || NEVER_URGENT.test(file) ? [] : imports),
+    },
     // The editor is one large chunk that loads when a lesson is opened.
     chunkSizeWarningLimit: 6000,
     // Whoever imports one name of these folders gets its file alone, not all that their index.ts names.

@@ -65,6 +65,9 @@ test('[L3] a link to a moment after a fault reaches the same event in a fresh br
 
   await banner(other).getByRole('button', { name: 'Back to my own work' }).click()
   await expect(banner(other)).toHaveCount(0)
+  // An unedited file opens at its task (U51).
+  await expect(code(other)).toContainText('show_order')
+  await typeAtStart(other, '')
   await expect(code(other)).toContainText('The orders service')
   await expect(code(other)).not.toContainText('# shared')
   await context.close()

@@ -1,5 +1,18 @@
 import { expect, test, type Locator, type Page } from './test.ts'
-import { chooseLayout, code, editorReady, LAPTOP, LESSON, openLesson, openPanel, PHONE, SLOW } from './page.ts'
+import {
+  chooseLayout,
+  code,
+  codeArea,
+  editorReady,
+  LAPTOP,
+  LESSON,
+  openFile,
+  openLesson,
+  openPanel,
+  PHONE,
+  replaceFile,
+  SLOW,
+} from './page.ts'
 
 /** A lesson that opens in Watch. */
 const BUS = './#/lesson/03-event-driven/03-dead-letters'
@@ -18,6 +31,7 @@ test.use({ viewport: LAPTOP })
 test('[U9] the lab is below the code on a laptop, and beside it on a monitor', async ({ page }) => {
   await withoutLab(page)
   await openLesson(page)
+  await openPanel(page, 'Requests')
   const [above, below] = [await boxOf(editor(page)), await boxOf(page.getByRole('tabpanel'))]
   expect(below.y).toBeGreaterThan(above.y + above.height)
   expect(below.width).toBeGreaterThan(480)
@@ -26,6 +40,66 @@ test('[U9] the lab is below the code on a laptop, and beside it on a monitor', a
   await expect.poll(async () => (await boxOf(editor(page))).height).toBeGreaterThan(800)
   const beside = await boxOf(editor(page))
   expect((await boxOf(map(page))).x).toBeGreaterThanOrEqual(beside.x + beside.width)
+})
+
+/** The numbers of the lines of code that are wholly in view. */
+const linesInView = (page: Page) =>
+  editor(page).evaluate((host) => {
+    const { top, bottom } = host.getBoundingClientRect()
+    return [...host.querySelectorAll('.line-numbers')]
+      .filter((line) => line.getBoundingClientRect().top >= top && line.getBoundingClientRect().bottom <= bottom)
+      .map(({ textContent }) => Number(textContent))
+  })
+const lineCount = async (page: Page) => (await linesInView(page)).length
+
+test('[U50] Write shows 24 lines, and the lab rises only while the learner turns to it', async ({ page }) => {
+  await openLesson(page, './#/lesson/01-rest-apis/03-idempotent-methods')
+  const panelHeight = async () => (await boxOf(page.getByRole('tabpanel'))).height
+  await expect.poll(() => lineCount(page)).toBeGreaterThanOrEqual(24)
+  await page.locator('article a[data-request]').first().click()
+  await expect(page.getByTestId('response-body')).toBeInViewport(SLOW)
+  expect(await panelHeight()).toBeGreaterThan(220)
+  await codeArea(page).click()
+  await expect.poll(() => lineCount(page)).toBeGreaterThanOrEqual(24)
+  await expect(page.getByRole('heading', { name: /^\d{3} / })).toBeInViewport()
+
+  await page.keyboard.press('Alt+r')
+  await expect.poll(panelHeight).toBeGreaterThan(220)
+  await page.keyboard.type('#')
+  await expect.poll(() => lineCount(page)).toBeGreaterThanOrEqual(24)
+  await openPanel(page, 'Logs')
+  await expect.poll(panelHeight).toBeGreaterThan(220)
+
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.getByRole('menuitem', { name: 'Keep the lab open while I write' }).click()
+  await codeArea(page).click()
+  await page.keyboard.type('#')
+  expect(await panelHeight()).toBeGreaterThan(220)
+})
+
+test('[U51] a lesson opens at its task, and an edited file at its top', async ({ page }) => {
+  await withoutLab(page)
+  await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
+  await expect.poll(() => linesInView(page)).toEqual(expect.arrayContaining([30, 37, 38]))
+  await codeArea(page).click()
+  await page.keyboard.type('#')
+  await page.reload()
+  await editorReady(page)
+  await expect.poll(() => linesInView(page)).toContain(1)
+})
+
+test('[U52] a typo in compose.yaml leaves the code its room, and the list of keys unfolds', async ({ page }) => {
+  await withoutLab(page)
+  await openLesson(page)
+  await openFile(page, 'compose.yaml')
+  await replaceFile(page, `services:\n  db:\n    image: redis\n    depend_on: []\n${'#\n'.repeat(40)}`)
+  const notice = page.getByRole('alert').filter({ hasText: 'Did you mean depends_on?' })
+  await expect(notice).toBeVisible()
+  await page.keyboard.press('ControlOrMeta+Home')
+  await expect.poll(() => lineCount(page)).toBeGreaterThanOrEqual(19)
+  await expect(notice.getByText('ulimits')).not.toBeInViewport()
+  await notice.getByRole('button', { name: 'Show all' }).click()
+  await expect(notice.getByText('ulimits')).toBeInViewport()
 })
 
 test('[U9] a boundary can be dragged, and dragging it over the code changes to Watch', async ({ page }) => {

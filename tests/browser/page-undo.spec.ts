@@ -67,7 +67,7 @@ test('[U1] Ctrl+S in a running lab keeps the run and applies the edits', async (
   const first = await events.first().innerText()
   await typeAtStart(page, '# mine\n')
   await page.keyboard.press('ControlOrMeta+s')
-  await expect(page.getByText(/^Saved\. (Restarting orders|The lab is running your latest code)\.$/)).toBeVisible()
+  await expect(page.getByText(/^Saved\. (Restarted orders|The lab is running your latest code)\.$/)).toBeVisible()
   await page.keyboard.press('Alt+3')
   await expect(
     events

@@ -59,6 +59,8 @@ export interface UiState {
   sending: { request: SavedRequest; isQueued: boolean } | null
   /** A place in the code to show; `nonce` distinguishes two equal requests. */
   reveal: { path: string; line: number; range: readonly [number, number] | undefined; nonce: number } | null
+  /** [U56] The file that stands beside the one in front; '' for none. */
+  beside: string
   sidebar: SidebarView
   /** Whether the sidebar is in front of the code, on a screen without room for both. */
   isCodeCovered: boolean
@@ -66,6 +68,8 @@ export interface UiState {
   /** Null until something changes the layout that the lesson opened in. */
   layout: Layout | null
   enlarged: Enlargeable | null
+  /** [U50] Whether the learner has turned to the lab since they last worked in the code. */
+  isLabRaised: boolean
   /** Grows each time a link asks for a part of the page, even if that part is already in front. */
   asked: number
   /** Only a school sets it. */
@@ -75,6 +79,7 @@ export interface UiState {
   showSheet(sheet: Sheet): void
   setLayout(layout: Layout): void
   enlarge(part: Enlargeable | null): void
+  raiseLab(isRaised: boolean): void
   selectProcess(process: string | null): void
   filterLogs(filter: string): void
   /** Shows all entries of a service, or of a request and all that it caused. */
@@ -98,6 +103,7 @@ export interface UiState {
   setSending(request: SavedRequest, isQueued: boolean): void
   /** `range`: the characters of the line to select, counted from 0. */
   revealCode(path: string, line: number, range?: readonly [number, number]): void
+  showBeside(path: string): void
   showSidebar(view: SidebarView): void
   /** Ends a search, and uncovers the code. Whether the file tree stays beside it is a setting. */
   closeSidebar(): void
@@ -111,13 +117,14 @@ export function createUi(): UiStore {
   return createStore<UiState>()((set, get) => {
     /** Brings a part of the page into view, in every layout. */
     const ask = (sheet: Sheet): Partial<UiState> => {
-      const { asked, enlarged, layout } = get()
+      const { asked, enlarged, layout, isLabRaised } = get()
       const isCovered = sheet !== 'prose' && enlarged !== (sheet === 'code' ? 'code' : 'panel')
       return {
         sheet,
         asked: asked + 1,
         enlarged: isCovered ? null : enlarged,
         layout: sheet === 'code' ? 'write' : layout,
+        isLabRaised: isLabRaised || sheet === 'panels',
       }
     }
     return {
@@ -132,17 +139,20 @@ export function createUi(): UiStore {
       metricsView: 'services',
       sending: null,
       reveal: null,
+      beside: '',
       sidebar: 'files',
       isCodeCovered: false,
       sheet: 'prose',
       layout: null,
       enlarged: null,
+      isLabRaised: false,
       asked: 0,
 
       showPanel: (panel) => set({ panel, ...ask('panels') }),
       showSheet: (sheet) => set(ask(sheet)),
       setLayout: (layout) => set({ layout }),
       enlarge: (enlarged) => set({ enlarged }),
+      raiseLab: (isLabRaised) => set({ isLabRaised }),
       selectProcess: (selectedProcess) => set({ selectedProcess }),
       filterLogs: (logFilter) => set({ logFilter }),
       showLogs: (of) =>
@@ -178,6 +188,7 @@ export function createUi(): UiStore {
           isCodeCovered: false,
           ...ask('code'),
         }),
+      showBeside: (beside) => set({ beside, ...ask('code') }),
       showSidebar: (sidebar) => set({ sidebar, isCodeCovered: true, ...ask('code') }),
       closeSidebar: () => set({ sidebar: 'files', isCodeCovered: false }),
       uncoverCode: () => set({ isCodeCovered: false }),

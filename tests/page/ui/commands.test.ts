@@ -3,6 +3,8 @@ import { escapeBidi } from '../../../src/lib/escape-bidi.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
 import { commandsOf, type PageActions } from '../../../src/page/ui/lab-page/commands/commands.ts'
 import { bindingOf, typesCode } from '../../../src/page/ui/lab-page/commands/use-key-listener.ts'
+import { apply } from '../../../src/page/ui/workbench/commands/run-commands.ts'
+import { rankCommands } from '../../../src/page/ui/course/search/rank-commands.ts'
 import { checkResult } from './fake-runtime.ts'
 import { fakeBrowser, lesson } from '../stores/fakes.ts'
 
@@ -21,7 +23,7 @@ const page: PageActions = {
   goTo: nothing,
   nextPane: nothing,
   tell: nothing,
-  saved: nothing,
+  saved: () => nothing,
 }
 const open = async (host?: string) => {
   const app = createStores({ cards: [lesson], loadLesson: async () => lesson }, { ...fakeBrowser().tab().ports, host })
@@ -54,6 +56,37 @@ describe('commands', () => {
       ?.run()
     expect(named('run')).toMatchObject({ title: 'Run again from the start', keys: 'Alt+R' })
     expect(stores.run.getState().runId).toBe(runId)
+  })
+
+  it('[U52] say that a service is restarting only until it is up', async () => {
+    const { run } = (await open()).stores
+    await run.getState().start()
+    run.setState({ applyEdits: async () => ['late'], reload: 'pending', status: 'paused' })
+    const said: string[] = []
+    const { promise: hasSaid, resolve } = Promise.withResolvers<void>()
+    const applied = apply(run, (words) => {
+      said.push(words)
+      resolve()
+      return (later) => void said.push(later)
+    })
+    await hasSaid
+    expect(said).toEqual(['Saved. Restarting late.'])
+    run.setState({ reload: null })
+    await applied
+    expect(said.at(-1)).toBe('Saved. Restarted late.')
+  })
+
+  it('[U57] list a file before those that only name it, but not before those with such a title', async () => {
+    const { stores, commands } = await open()
+    stores.workspace.getState().add('orders/run.py')
+    const first = (typed: string) =>
+      rankCommands(commands(), typed, (text, word) => text.toLowerCase().includes(word))[0]!.title
+    expect(['run.py', 'orders/r', 'delete run', 'run the'].map(first)).toEqual([
+      'orders/run.py',
+      'orders/run.py',
+      'Delete orders/run.py',
+      'Run the lab',
+    ])
   })
 
   it('[U20] open the dashboards of a lab that has a Grafana', async () => {

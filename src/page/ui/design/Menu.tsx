@@ -11,7 +11,8 @@ export function Menu({
   children,
 }: {
   label: string
-  entries: readonly MenuEntry[]
+  /** Null while they load. */
+  entries: readonly MenuEntry[] | null
   onOpen?(): void
   children: ReactElement<ButtonProps>
 }) {
@@ -37,7 +38,7 @@ export function Menu({
         onPress: open,
         onKeyDown,
       })}
-      {opened !== null && (
+      {opened !== null && entries !== null && (
         <opened.MenuList label={label} entries={entries} of={button} isOpen={isOpen} onClose={close} />
       )}
     </>

@@ -18,14 +18,15 @@ import styles from './CodeEditor.module.css'
 const revealed = new WeakSet<object>()
 
 /** The editor. Until Monaco has loaded, shows the file as plain text, in the same place and font. */
-export function CodeEditor() {
+export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | null): void }) {
   const stores = useLessonStores()
   const { composeCompletions, settings } = useAppStores()
   const host = useRef<HTMLDivElement>(null)
   const theme = useResolvedTheme()
   const markers = useMarkers()
   const reveal = useUi((ui) => ui.reveal)
-  const wraps = useSettings((state) => state.wraps)
+  const isSplit = useUi((ui) => ui.beside !== '')
+  const wraps = useSettings((state) => state.wraps) || isSplit
   /** The offset at which the learner clicked before the editor had loaded. */
   const begun = useRef(0)
   const [handle, setHandle] = useState<EditorHandle | null>(null)
@@ -73,11 +74,11 @@ export function CodeEditor() {
   }, [stores, settings, composeCompletions, attempt])
 
   usePython(handle)
+  useEffect(() => onMounted?.(handle), [handle, onMounted])
   const help = useDiagnosed(({ help }) => help)
   useEffect(() => handle?.setTheme(theme), [handle, theme])
   useEffect(() => handle?.setWraps(wraps || active.endsWith('.md')), [handle, wraps, active])
-  // Also runs when another file opens, because a file has no model to mark before that.
-  useEffect(() => handle?.setMarkers(markers), [handle, markers, active])
+  useEffect(() => handle?.setMarkers(markers), [handle, markers])
   useEffect(() => {
     if (reveal === null || handle === null || revealed.has(reveal)) return
     revealed.add(reveal)

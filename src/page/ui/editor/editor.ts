@@ -9,6 +9,9 @@ import { followScreenReaderMode } from './screen-reader-mode.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from './monaco.ts'
 import { followTab } from './tab-key.ts'
 import { THEME_NAMES } from './themes.ts'
+import { makeRoom } from './make-room.ts'
+import { explainPythonKeys } from './python-keys.ts'
+import { taskLine } from './task-line.ts'
 import { indentOnEnter } from './indent-on-enter.ts'
 
 export interface EditorHandle {
@@ -22,6 +25,8 @@ export interface EditorHandle {
   unmark(owner: string): void
   /** Returns the model of a file, open or not; null if the workspace has no such text file. */
   modelOf(path: string): monaco.editor.ITextModel | null
+  /** [U56] Shows a file in a second editor, which shares its text and undo history. Returns a function that ends it. */
+  mountBeside(host: HTMLElement, path: string): () => void
   /** Shows a line, and selects `range` in it. */
   reveal(path: string, line: number, range?: readonly [number, number]): void
   focus(): void
@@ -56,6 +61,9 @@ const uriOf = (path: string) => monaco.Uri.from({ scheme: 'lab', path: `/${path}
 /** The maximum time that a completion takes. */
 const COMPLETION_MS = 10_000
 
+/** How many lines are shown above a task. One within twice as many is in view from the top. */
+const ABOVE_TASK = 10
+
 export interface EditorOptions {
   theme: 'light' | 'dark'
   settings: SettingsStore
@@ -69,22 +77,29 @@ export interface EditorOptions {
  */
 export function mountEditor(
   host: HTMLElement,
-  { workspace, lesson }: LessonStores,
+  { workspace, lesson, ui }: LessonStores,
   { theme, settings, composeCompletions, onLibrary }: EditorOptions,
 ): EditorHandle {
   monaco.editor.setTheme(THEME_NAMES[theme])
-  const editor = monaco.editor.create(host, {
-    ...EDITOR_OPTIONS,
-    model: null,
-  })
-  followTab(editor)
-  indentOnEnter(editor)
-  followScreenReaderMode(editor, settings)
+  /** Creates the main editor, and the one beside it. */
+  const createEditor = (parent: HTMLElement) => {
+    const created = monaco.editor.create(parent, { ...EDITOR_OPTIONS, model: null })
+    followTab(created)
+    indentOnEnter(created)
+    makeRoom(created, ui)
+    explainPythonKeys(created)
+    followScreenReaderMode(created, settings)
+    return created
+  }
+  const editor = createEditor(host)
+  let beside: monaco.editor.IStandaloneCodeEditor | null = null
+  let marked: readonly Marker[] = []
   const completion = composeCompletions && completeCompose(editor, composeCompletions)
   const runAction = (id: string) => {
-    const action = editor.getAction(id)
+    const target = beside?.hasTextFocus() ? beside : editor
+    const action = target.getAction(id)
     if (!action?.isSupported()) return false
-    editor.focus()
+    target.focus()
     void action.run()
     return true
   }
@@ -132,8 +147,15 @@ export function mountEditor(
       workspace.getState().edit(path, text)
     })
     models.set(path, model)
+    markProblems(path, model)
     return model
   }
+  const markProblems = (path: string, model: monaco.editor.ITextModel) =>
+    monaco.editor.setModelMarkers(
+      model,
+      'faultline',
+      marked.filter((marker) => marker.path === path).map((marker) => monacoMarker(marker, model)),
+    )
 
   const show = (path: string) => {
     if (shown !== '' && !library.isShown()) views.set(shown, editor.saveViewState())
@@ -161,6 +183,7 @@ export function mountEditor(
       }
     }
     if (active !== shown) show(active)
+    beside?.updateOptions({ readOnly: !canEdit(hold) })
     editor.updateOptions({
       readOnly: library.isShown() || !canEdit(hold),
       readOnlyMessage: {
@@ -170,6 +193,12 @@ export function mountEditor(
   }
   const unsubscribe = workspace.subscribe(sync)
   sync()
+  const task = taskLine(lesson, shown, workspace.getState().files)
+  if (task !== null && task > 2 * ABOVE_TASK) {
+    editor.setPosition({ lineNumber: task, column: 1 })
+    // The editor may be hidden, and so cannot centre the line.
+    editor.setScrollTop(editor.getTopForLineNumber(task - ABOVE_TASK))
+  }
 
   const modelAt = (path: string) => {
     const text = textAt(workspace.getState().files, path)
@@ -180,13 +209,27 @@ export function mountEditor(
     setTheme: (name) => monaco.editor.setTheme(THEME_NAMES[name]),
     setWraps: (wraps) => editor.updateOptions({ wordWrap: wraps ? 'on' : 'off' }),
     setMarkers(markers) {
-      for (const [path, model] of models) {
-        const own = markers.filter((marker) => marker.path === path)
-        monaco.editor.setModelMarkers(
-          model,
-          'faultline',
-          own.map((marker) => monacoMarker(marker, model)),
-        )
+      marked = markers
+      for (const [path, model] of models) markProblems(path, model)
+    },
+    mountBeside(parent, path) {
+      const second = (beside = createEditor(parent))
+      // Half the width is too little for most lines.
+      second.updateOptions({ wordWrap: 'on', readOnly: !canEdit(workspace.getState().hold) })
+      second.setModel(modelAt(path))
+      const { KeyCode, KeyMod } = monaco
+      const keys = [editor, second].map((one, i) => {
+        const id = `faultline.focus-${i + 1}`
+        const keybinding = KeyMod.CtrlCmd | (KeyCode.Digit1 + i)
+        return [
+          monaco.editor.addCommand({ id, run: () => one.focus() }),
+          monaco.editor.addKeybindingRule({ keybinding, command: id }),
+        ]
+      })
+      return () => {
+        for (const one of keys.flat()) one.dispose()
+        second.dispose()
+        beside = null
       }
     },
     mark(owner, path, markers) {
@@ -226,6 +269,7 @@ export function mountEditor(
       if (model === null) return
       const at = model.getPositionAt(offset)
       editor.setPosition(at)
+      editor.revealPosition(at)
       editor.focus()
       if (text !== '')
         editor.executeEdits('early', [{ range: monaco.Range.fromPositions(at), text, forceMoveMarkers: true }])

@@ -5,6 +5,7 @@
 import 'monaco-editor/features/bracketMatching/register.js'
 import 'monaco-editor/features/caretOperations/register.js'
 import 'monaco-editor/features/clipboard/register.js'
+import 'monaco-editor/features/codeAction/register.js'
 import 'monaco-editor/features/codicon/register.js'
 import 'monaco-editor/features/comment/register.js'
 import 'monaco-editor/features/contextmenu/register.js'
@@ -22,6 +23,8 @@ import 'monaco-editor/features/linesOperations/register.js'
 import 'monaco-editor/features/multicursor/register.js'
 import 'monaco-editor/features/parameterHints/register.js'
 import 'monaco-editor/features/readOnlyMessage/register.js'
+import 'monaco-editor/features/referenceSearch/register.js'
+import 'monaco-editor/features/rename/register.js'
 import 'monaco-editor/features/smartSelect/register.js'
 // features/suggest/register.js contains only the grey text behind the cursor, not the list.
 import 'monaco-editor/editor/contrib/suggest/browser/suggestController.js'
@@ -56,10 +59,11 @@ export const EDITOR_OPTIONS: monaco.editor.IStandaloneEditorConstructionOptions 
   automaticLayout: true,
   fontFamily: "'JetBrains Mono Variable', ui-monospace, monospace",
   fontSize: 13,
-  lineHeight: 20,
+  lineHeight: 18,
   fontLigatures: false,
   minimap: { enabled: false },
-  scrollBeyondLastLine: false,
+  // Otherwise the end of a file would move under the pointer when the lab makes room.
+  scrollBeyondLastLine: true,
   renderLineHighlight: 'line',
   renderLineHighlightOnlyWhenFocus: true,
   lineNumbersMinChars: 3,
@@ -70,7 +74,7 @@ export const EDITOR_OPTIONS: monaco.editor.IStandaloneEditorConstructionOptions 
   overviewRulerLanes: 0,
   overviewRulerBorder: false,
   hideCursorInOverviewRuler: true,
-  padding: { top: 12, bottom: 24 },
+  padding: { top: 8, bottom: 24 },
   scrollbar: { verticalScrollbarSize: 10, horizontalScrollbarSize: 10, useShadows: false },
   guides: { indentation: true, highlightActiveIndentation: false },
   quickSuggestions: { other: true, comments: false, strings: false },
@@ -80,8 +84,10 @@ export const EDITOR_OPTIONS: monaco.editor.IStandaloneEditorConstructionOptions 
   // Names near the cursor come first. For a model, these are its own fields, before those that every model has.
   suggest: { localityBonus: true },
   fixedOverflowWidgets: true,
-  // Jump to a single definition, because a list of several would need the references view.
+  // Several definitions are mostly the overloads of one function.
   gotoLocation: { multipleDefinitions: 'goto' },
+  // A problem's hover offers its fixes, and the bulb would cover the gutter.
+  lightbulb: { enabled: monaco.editor.ShowLightbulbIconMode.Off },
   accessibilitySupport: 'auto',
   // These warnings help reviewers of hostile text, not learners with their own.
   unicodeHighlight: { ambiguousCharacters: false },

@@ -39,7 +39,8 @@ export function followProseLink(link: HTMLAnchorElement, stores: LessonStores): 
  * the link acts on the lab's present state, and a message says so.
  */
 function toReach({ ui, run }: LessonStores): void {
-  const { source, cursor, backToNow } = ui.getState()
+  const { source, cursor, backToNow, raiseLab } = ui.getState()
+  raiseLab(true)
   if (
     (source.kind === 'run' && cursor === null) ||
     (run.getState().canGoBack && pastMoment(ui.getState(), run.getState()) !== null)
@@ -97,5 +98,6 @@ function toggleFault(name: string, stores: LessonStores): void {
 function openFile(path: string, line: number, { workspace, ui }: LessonStores): void {
   if (workspace.getState().files[path] === undefined) return toast(`${path} is no longer in your project.`)
   workspace.getState().show(path)
+  ui.getState().raiseLab(false)
   ui.getState().revealCode(path, line)
 }

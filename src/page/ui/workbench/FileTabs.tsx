@@ -1,22 +1,8 @@
-import { useEffect, useRef } from 'react'
-import {
-  ChevronDown,
-  Download,
-  FilePlus,
-  FlaskConical,
-  FolderOpen,
-  ListRestart,
-  Pencil,
-  PencilLine,
-  RotateCcw,
-  Scale,
-  Trash2,
-  X,
-} from 'lucide-react'
-import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
+import { useEffect, useRef, useState } from 'react'
+import { ChevronDown, Pencil, X } from 'lucide-react'
+import { useLessonStores, useWorkspace } from '../../stores/index.ts'
 import { useCommand } from './commands/use-command.ts'
-import { classes, IconButton, Menu, type MenuEntry } from '../design/index.ts'
-import { countEdited } from './count-edited.ts'
+import { classes, IconButton, Menu, NOT_LOADED, tell, type MenuEntry } from '../design/index.ts'
 import { useHasSolution } from './SolutionButton.tsx'
 import styles from './FileTabs.module.css'
 
@@ -90,104 +76,18 @@ function scrollSideways({ currentTarget, deltaX, deltaY }: React.WheelEvent<HTML
 
 function FilesMenu() {
   const command = useCommand()
-  const { folder, sitting } = useLessonStores()
-  const open = useWorkspace((workspace) => workspace.open)
+  const stores = useLessonStores()
   const hasSolution = useHasSolution()
-  const active = useWorkspace((workspace) => workspace.active)
-  const isActiveChanged = useWorkspace((workspace) => workspace.isChanged(workspace.active))
-  const edited = useWorkspace(countEdited)
-  const isEditing = useWorkspace((workspace) => canEdit(workspace.hold))
-  const entries: MenuEntry[] = [
-    {
-      id: 'new',
-      title: 'New file…',
-      icon: <FilePlus />,
-      keys: 'Alt+N',
-      disabled: !isEditing,
-      onSelect: () => command('new-file'),
-    },
-    ...(active === ''
-      ? []
-      : ([
-          {
-            id: 'rename',
-            title: 'Rename this file…',
-            icon: <PencilLine />,
-            keys: 'Alt+F2',
-            disabled: !isEditing,
-            onSelect: () => command('rename-file'),
-          },
-          {
-            id: 'delete',
-            title: 'Delete this file',
-            icon: <Trash2 />,
-            disabled: !isEditing,
-            onSelect: () => command('delete-file'),
-          },
-        ] satisfies MenuEntry[])),
-    'line',
-    {
-      id: 'reset',
-      title: 'Reset this file…',
-      icon: <RotateCcw />,
-      keys: 'Alt+Shift+R',
-      disabled: !isEditing || !isActiveChanged,
-      onSelect: () => command('reset-file'),
-    },
-    {
-      id: 'reset-all',
-      title: 'Reset all files…',
-      icon: <ListRestart />,
-      keys: 'Alt+Shift+Z',
-      disabled: !isEditing || edited === 0,
-      onSelect: () => command('reset-all'),
-    },
-    'line',
-    ...(hasSolution
-      ? [
-          {
-            id: 'solution',
-            title: 'Compare with the solution…',
-            icon: <Scale />,
-            keys: 'Alt+S',
-            onSelect: () => command('solution'),
-          },
-        ]
-      : []),
-    ...(folder === null
-      ? []
-      : [
-          {
-            id: 'folder',
-            title: 'Open another folder…',
-            icon: <FolderOpen />,
-            keys: 'Alt+O',
-            onSelect: () => command('folder'),
-          },
-        ]),
-    ...(sitting === undefined
-      ? [
-          {
-            id: 'copy',
-            title: 'Open a copy in the playground',
-            icon: <FlaskConical />,
-            onSelect: () => command('copy-to-playground'),
-          },
-        ]
-      : []),
-    {
-      id: 'download',
-      title: 'Download the project',
-      icon: <Download />,
-      keys: 'Alt+Shift+S',
-      onSelect: () => command('download'),
-    },
-    // Some tabs may be scrolled out of view.
-    ...(open.length > 0 ? ['line' as const] : []),
-    ...open.map((path) => ({ id: `open:${path}`, title: path, onSelect: () => command(`open:${path}`) })),
-  ]
+  const [entries, setEntries] = useState<MenuEntry[] | null>(null)
+  const load = () => {
+    setEntries(null)
+    import('./files-menu.tsx').then(
+      ({ filesMenu }) => setEntries(filesMenu(stores, hasSolution, command)),
+      () => tell(NOT_LOADED),
+    )
+  }
   return (
-    <Menu label="Files" entries={entries}>
+    <Menu label="Files" entries={entries} onOpen={load}>
       <IconButton label={`Files: open, add, reset${hasSolution ? ', compare' : ''}`} size="sm">
         <ChevronDown />
       </IconButton>

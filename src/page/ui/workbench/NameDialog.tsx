@@ -3,18 +3,25 @@ import { FieldError, Form, Input, Label, TextField } from 'react-aria-components
 import { useLessonStores } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
+import { copyName, duplicate } from './files/duplicate.ts'
 import styles from './NameDialog.module.css'
 
 export interface Naming {
-  how: 'new' | 'rename' | null
-  /** The file or folder to rename, or a path in the folder of the new file. By default, the file in front. */
+  how: 'new' | 'rename' | 'duplicate' | null
+  /** The file or folder to rename or duplicate, or a path in the folder of the new file. By default, the file in front. */
   path?: string | undefined
 }
 
-/** Names a new file, or renames a file or a folder. */
+const WORDS = {
+  new: { title: 'New file', button: 'Add file' },
+  rename: { title: 'Rename or move', button: 'Rename' },
+  duplicate: { title: 'Duplicate', button: 'Duplicate' },
+}
+
+/** Names a new file, or renames or duplicates a file or a folder. */
 export function NameDialog({ how, path, onClose }: Naming & { onClose(): void }) {
   return (
-    <Dialog title={how === 'rename' ? 'Rename or move' : 'New file'} isOpen={how !== null} onClose={onClose}>
+    <Dialog title={WORDS[how ?? 'new'].title} isOpen={how !== null} onClose={onClose}>
       {how !== null && <NameForm how={how} path={path} onClose={onClose} />}
     </Dialog>
   )
@@ -24,11 +31,14 @@ function NameForm({ how, path: given, onClose }: Naming & { onClose(): void }) {
   const { workspace } = useLessonStores()
   const subject = given ?? workspace.getState().active
   const folder = subject.slice(0, subject.lastIndexOf('/') + 1)
-  const [path, setPath] = useState(how === 'rename' ? subject : folder)
+  const [path, setPath] = useState(
+    how === 'new' ? folder : how === 'rename' ? subject : copyName(subject, workspace.getState().files),
+  )
   const [problem, setProblem] = useState('')
   const submit = () => {
     const { add, rename } = workspace.getState()
-    const found = how === 'rename' ? rename(subject, path.trim()) : add(path.trim())
+    const to = path.trim()
+    const found = how === 'new' ? add(to) : how === 'rename' ? rename(subject, to) : duplicate(workspace, subject, to)
     setProblem(found)
     if (found === '') onClose()
   }
@@ -58,7 +68,7 @@ function NameForm({ how, path: given, onClose }: Naming & { onClose(): void }) {
       <div className={styles.actions}>
         <Button onPress={onClose}>Cancel</Button>
         <Button variant="primary" type="submit">
-          {how === 'rename' ? 'Rename' : 'Add file'}
+          {WORDS[how ?? 'new'].button}
         </Button>
       </div>
     </Form>

@@ -4,7 +4,17 @@ import { useMediaQuery } from '../common/use-media-query.ts'
 import { EditorPane } from './EditorPane.tsx'
 import { EnlargeButton } from './EnlargeButton.tsx'
 import { FoldablePane } from './FoldablePane.tsx'
-import { BOUNDARIES, chosenShare, isTextFolded, MONITOR, RAIL, textShare, type Boundary } from './layout.ts'
+import {
+  BOUNDARIES,
+  chosenShare,
+  CODE_SHARE,
+  codeAbove,
+  isTextFolded,
+  MONITOR,
+  RAIL,
+  textShare,
+  type Boundary,
+} from './layout.ts'
 import { mapSize } from './map-size.ts'
 import { PANE } from './panes.ts'
 import { Split, type Side } from './Split.tsx'
@@ -15,6 +25,8 @@ import { useParts } from './parts.ts'
 
 /** The height of the header and the time bar together, px. */
 const BARS = 120
+/** The same in a window so low that the lab may be a strip. */
+const LOW_BARS = 104
 /** Below this width, in px, the map would leave the panels beside it too little room. */
 const ROOM_FOR_BOTH = 640
 
@@ -75,6 +87,12 @@ function Work({ width }: { width: number }) {
   const isWatching = useLayout() === 'watch'
   const hasCode = enlarged === null ? !isWatching : enlarged === 'code'
   const { chosen, move } = useBoundary(isMonitor ? 'code-beside' : 'code-above')
+  const isLabRaised = useUi((ui) => ui.isLabRaised)
+  const above = codeAbove(useWindowSize('innerHeight') - LOW_BARS, isLabRaised)
+  const isStarting = useRun(({ status }) => status === 'starting')
+  useEffect(() => {
+    if (isStarting) stores.ui.getState().raiseLab(true)
+  }, [isStarting, stores])
   useLayoutEffect(() => {
     // A hidden pane cannot keep the focus.
     if (document.activeElement?.checkVisibility() === false)
@@ -85,13 +103,14 @@ function Work({ width }: { width: number }) {
       map={!hasCode ? 'map-watching' : isMonitor ? 'map-above' : 'map-beside'}
       width={width}
       withNotices={!hasCode}
+      isStrip={hasCode && !isMonitor && chosen === undefined && above.isStrip}
     />
   )
   return (
     <Split
       orientation={isMonitor ? 'horizontal' : 'vertical'}
       label={isMonitor ? 'Width of the code' : 'Height of the code'}
-      share={chosen ?? 55}
+      share={chosen ?? (isMonitor ? CODE_SHARE : above.share)}
       onMove={move}
       sides={[
         side('code', <EditorPane withNotices={hasCode} />, !hasCode, () => chooseLayout('watch', app, stores)),
@@ -106,10 +125,11 @@ interface LabProps {
   map: Extract<Boundary, `map-${string}`>
   width: number
   withNotices: boolean
+  isStrip: boolean
 }
 
 /** The map and the panels. */
-function Lab({ map, width, withNotices }: LabProps) {
+function Lab({ map, width, withNotices, isStrip }: LabProps) {
   const { Notices, PanelDeck, ServiceMap } = useParts()
   const { ui } = useLessonStores()
   const enlarged = useUi((state) => state.enlarged)
@@ -126,8 +146,18 @@ function Lab({ map, width, withNotices }: LabProps) {
       <EnlargeButton part="map" className={styles.enlarge} />
     </div>
   )
+  // The lab waits for the end of a click, or the button would move away under the pointer. An open menu would not follow.
+  const deck = (
+    <div
+      className={styles.deck}
+      onClickCapture={({ target }) => (target as Element).closest('[aria-haspopup]') ?? ui.getState().raiseLab(true)}
+      onFocus={({ target }) => target.matches(':focus-visible') && ui.getState().raiseLab(true)}
+    >
+      <PanelDeck />
+    </div>
+  )
   return (
-    <div className={styles.lab} tabIndex={-1} {...{ [PANE]: 'panels' }}>
+    <div className={styles.lab} data-strip={isStrip || undefined} tabIndex={-1} {...{ [PANE]: 'panels' }}>
       {withNotices && <Notices />}
       <Split
         orientation={isBeside ? 'horizontal' : 'vertical'}
@@ -136,7 +166,7 @@ function Lab({ map, width, withNotices }: LabProps) {
         onMove={move}
         sides={[
           side('map', drawing, isMapFolded, () => ui.getState().enlarge('panel')),
-          side('deck', <PanelDeck />, enlarged === 'map', () => ui.getState().enlarge('map')),
+          side('deck', deck, enlarged === 'map', () => ui.getState().enlarge('map')),
         ]}
       />
     </div>

@@ -4,6 +4,8 @@ import type { Settings } from '../../stores/index.ts'
 export const MONITOR = '(min-width: 1800px)'
 /** The width of the folded text, px. */
 export const RAIL = 36
+/** The least height of the lab below the code, px. */
+const STRIP = 114
 
 export const ENLARGE_KEYS = { code: 'Alt+Shift+L', map: 'Alt+Shift+M', panel: 'Alt+Shift+P' } as const
 
@@ -39,4 +41,16 @@ export const isTextFolded = ({ folded }: Pick<Settings, 'folded'>): boolean =>
 export function textShare(settings: Pick<Settings, 'layout' | 'folded'>, width: number): number {
   if (isTextFolded(settings)) return (100 * RAIL) / width
   return chosenShare(settings, 'text') ?? (100 * Math.min(Math.max(width * 0.3125, 300), 500)) / width
+}
+
+/** The code's share of the room beside the text, in per cent, unless it needs more. */
+export const CODE_SHARE = 55
+/** In px: 24 lines with the bars around them, and the height from which every panel shows its result. */
+const HEIGHTS = { code: 502, lab: 277 }
+
+/** [U50] Returns the code's share of `height` px above the lab, and whether that leaves the lab only a strip. */
+export function codeAbove(height: number, isLabRaised: boolean): { share: number; isStrip: boolean } {
+  const lab = isLabRaised ? HEIGHTS.lab : STRIP
+  const share = Math.max(CODE_SHARE, (100 * Math.min(HEIGHTS.code, height - lab)) / height)
+  return { share, isStrip: share > CODE_SHARE && height - HEIGHTS.code < HEIGHTS.lab && !isLabRaised }
 }

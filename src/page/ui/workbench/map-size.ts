@@ -5,6 +5,8 @@ import type { RunState } from '../../stores/index.ts'
  * At 1280x720, the largest leaves the panels 480 px of width, or 300 px of height.
  */
 export function mapSize(lab: RunState['lab']): { width: number; height: number } {
+  // A cluster's workloads are not among the services, and their boxes are the largest.
+  if (lab?.cluster !== undefined) return { width: 340, height: 224 }
   const boxes = (lab?.services ?? []).reduce((sum, { replicas }) => sum + replicas, 0)
   if (boxes <= 1) return { width: 220, height: 112 }
   if (boxes <= 2) return { width: 270, height: 180 }

@@ -19,6 +19,7 @@ export function chooseLayout(layout: Layout, { settings }: App, { lesson, ui }: 
   settings.getState().chooseLayout(lesson.id, layout)
   ui.getState().setLayout(layout)
   ui.getState().enlarge(null)
+  ui.getState().raiseLab(false)
 }
 
 /** Changes from Write to Watch, or back. */

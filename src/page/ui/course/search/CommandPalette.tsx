@@ -14,6 +14,7 @@ import { Search } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { Kbd, MODAL } from '../../design/index.ts'
 import { findTerms, useCourseText } from './use-course-text.ts'
+import { rankCommands } from './rank-commands.ts'
 import { findInTexts, respelt } from './search-lesson-text.ts'
 import type { Command } from '../../workbench/commands/command.ts'
 import { takeTyping } from '../../common/early-input.ts'
@@ -54,15 +55,8 @@ type Entry = Pick<Command, 'id' | 'title' | 'keys' | 'run'> & { group: string; n
 function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): void }) {
   const [input, setInput] = useState('')
   const { contains } = useFilter({ sensitivity: 'base' })
-  // Matches every typed word in any order: "reset file" and "file reset" find the same.
-  const matches = ({ title, group }: Command) =>
-    input
-      .trim()
-      .split(/\s+/)
-      .every((word) => contains(`${title} ${group}`, word))
-  const offered = commands.filter(
-    (command) => command.id !== 'palette' && command.enabled !== false && matches(command),
-  )
+  const enabled = commands.filter((command) => command.id !== 'palette' && command.enabled !== false)
+  const offered = rankCommands(enabled, input, contains)
   const shown: Entry[] = [...offered, ...useFound(input, offered.length === 0)]
   const choose = (id: unknown) => {
     onClose()

@@ -8,6 +8,7 @@ import {
   type Markup,
   type Position,
   type Range,
+  type TextEdit,
 } from './protocol.ts'
 
 /** Converts between the Language Server Protocol, which counts from 0, and Monaco, which counts from 1. */
@@ -22,6 +23,18 @@ export const rangeOf = ({ start, end }: Range): monaco.IRange => ({
   endLineNumber: end.line + 1,
   endColumn: end.character + 1,
 })
+
+/** Monaco refuses these edits if the model has changed since `versionId`. */
+export const workspaceEdits = (
+  model: monaco.editor.ITextModel,
+  edits: readonly TextEdit[],
+  versionId = model.getVersionId(),
+): monaco.languages.IWorkspaceTextEdit[] =>
+  edits.map(({ range, newText }) => ({
+    resource: model.uri,
+    versionId,
+    textEdit: { range: rangeOf(range), text: newText },
+  }))
 
 export const markdownOf = (text: Markup | undefined): monaco.IMarkdownString | undefined =>
   text === undefined ? undefined : { value: typeof text === 'string' ? text : text.value }

@@ -5,8 +5,9 @@ import { markerOf } from './convert.ts'
 import { diagnosed } from './diagnostics-store.ts'
 import { addressOf, pathAt } from './sync-files.ts'
 import { startRuff } from './ruff.ts'
-import { ERROR, type PublishedDiagnostics } from './protocol.ts'
+import { ERROR, type Diagnostic, type PublishedDiagnostics } from './protocol.ts'
 import { LIBRARY, registerProviders, type Places } from './providers.ts'
+import { registerRefactoring } from './refactoring.ts'
 import { keyOf, openSession, type Session } from './session.ts'
 import { yieldingToCheck } from './when-idle.ts'
 import { isHelpful } from './filter-diagnostics.ts'
@@ -38,11 +39,13 @@ function startPyright(editor: EditorHandle, stores: LessonStores, onChecked: () 
   const closing = new AbortController()
   let stop = () => {}
   const errors = new Map<string, Marker[]>()
+  const findings = new Map<string, Diagnostic[]>()
   const published = ({ uri, diagnostics }: PublishedDiagnostics) => {
     const path = pathAt(uri)
     if (closing.signal.aborted || path === null) return
     onChecked()
     const found = diagnostics.filter(isHelpful)
+    findings.set(path, found)
     editor.mark('pyright', path, found.map(markerOf))
     errors.set(
       path,
@@ -55,7 +58,8 @@ function startPyright(editor: EditorHandle, stores: LessonStores, onChecked: () 
   diagnosed.setState({ help: 'loading' })
   openSession(stores, stores.run.getState().lab, published, closing.signal).then(
     (session) => {
-      const providers = registerProviders(session.connection, placesOf(editor, session))
+      const places = placesOf(editor, session, findings)
+      const providers = [registerProviders, registerRefactoring].flatMap((add) => add(session.connection, places))
       stop = () => {
         for (const one of providers) one.dispose()
         session.close()
@@ -79,10 +83,12 @@ function startPyright(editor: EditorHandle, stores: LessonStores, onChecked: () 
 }
 
 /** Opens a library's file in a separate model, which the editor shows read-only. */
-function placesOf(editor: EditorHandle, session: Session): Places {
+function placesOf(editor: EditorHandle, session: Session, findings: ReadonlyMap<string, Diagnostic[]>): Places {
   const addresses = new Map<string, string>()
   return {
     addressOf: ({ uri }) => addresses.get(uri.toString()) ?? addressOf(uri.path.slice(1)),
+    importableIn: ({ uri }) => session.importableIn(uri.path.slice(1)),
+    diagnosticsOf: ({ uri }) => findings.get(uri.path.slice(1)) ?? [],
     async modelAt(address) {
       const path = pathAt(address)
       if (path !== null) return editor.modelOf(path)

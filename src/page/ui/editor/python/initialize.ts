@@ -25,12 +25,13 @@ const CAPABILITIES = {
         activeParameterSupport: true,
       },
     },
+    rename: { prepareSupport: true },
     publishDiagnostics: { tagSupport: { valueSet: [1, 2] } },
   },
-  workspace: { configuration: true, workspaceFolders: true },
+  workspace: { configuration: true, workspaceFolders: true, workspaceEdit: { documentChanges: true } },
 }
 
-/** Suggesting names that are not imported yet would search all packages on every keystroke. */
+/** Names that are not imported yet come from importable.ts. */
 const ANALYSIS = { autoImportCompletions: false, diagnosticMode: 'openFilesOnly' }
 
 export const initialize = {

@@ -14,9 +14,12 @@ export interface Location {
   uri: string
   range: Range
 }
-interface TextEdit {
+export interface TextEdit {
   range: Range
   newText: string
+}
+export interface WorkspaceEdit {
+  documentChanges?: { textDocument: { uri: string }; edits: TextEdit[] }[]
 }
 export type Markup = string | { kind: string; value: string }
 

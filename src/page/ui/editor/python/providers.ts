@@ -2,34 +2,45 @@ import { monaco } from '../monaco.ts'
 import { brief } from './shorten-docs.ts'
 import type { Cancellation, Connection } from './connection.ts'
 import { kindOf, markdownOf, positionOf, rangeOf } from './convert.ts'
+import { importEdit, statementOf } from './import-edit.ts'
+import type { Importable } from './importable.ts'
 import { likelySort, namesIn } from './rank-completions.ts'
 import {
   DEPRECATED_ITEM,
   type CompletionItem,
   type CompletionList,
+  type Diagnostic,
   type Hover,
   type Location,
   type SignatureHelp,
 } from './protocol.ts'
 
 interface Suggested extends monaco.languages.CompletionItem {
-  asked: CompletionItem
+  /** Only Pyright's own suggestions have it. */
+  asked?: CompletionItem
 }
 
-/** Maps between Pyright's addresses and Monaco's models. */
+/** Maps between Pyright's addresses and Monaco's models, and tells what is known of a model. */
 export interface Places {
   addressOf(model: monaco.editor.ITextModel): string
   /** Returns the model for an address, and creates it if necessary. */
   modelAt(address: string): Promise<monaco.editor.ITextModel | null>
+  importableIn(model: monaco.editor.ITextModel): Importable[]
+  diagnosticsOf(model: monaco.editor.ITextModel): readonly Diagnostic[]
 }
 
 /** Matches the learner's files, and library files opened from them. */
-const OWN = { language: 'python', scheme: 'lab' }
+export const OWN = { language: 'python', scheme: 'lab' }
 export const LIBRARY = 'library'
-const ALL = [OWN, { language: 'python', scheme: LIBRARY }]
+export const ALL = [OWN, { language: 'python', scheme: LIBRARY }]
+
+const QUOTES = ['"', "'"]
 
 /** Lets Monaco query Pyright for completions, hovers and definitions. */
-export function registerProviders({ ask }: Connection, { addressOf, modelAt }: Places): monaco.IDisposable[] {
+export function registerProviders(
+  { ask }: Connection,
+  { addressOf, modelAt, importableIn }: Places,
+): monaco.IDisposable[] {
   const at = (model: monaco.editor.ITextModel, position: monaco.IPosition) => ({
     textDocument: { uri: addressOf(model) },
     position: positionOf(position),
@@ -37,8 +48,8 @@ export function registerProviders({ ask }: Connection, { addressOf, modelAt }: P
   const { languages } = monaco
   return [
     languages.registerCompletionItemProvider(OWN, {
-      triggerCharacters: ['.', '[', '"', "'"],
-      async provideCompletionItems(model, position, _context, token) {
+      triggerCharacters: ['.', ...QUOTES],
+      async provideCompletionItems(model, position, { triggerCharacter = '' }, token) {
         const { startColumn, endColumn } = model.getWordAtPosition(position) ?? {
           startColumn: position.column,
           endColumn: position.column,
@@ -51,15 +62,22 @@ export function registerProviders({ ask }: Connection, { addressOf, modelAt }: P
         // for the whole word, so let Monaco filter it.
         const before = model.getLineContent(lineNumber).slice(0, column - 1)
         const inFile = namesIn(model.getValue())
-        return {
-          suggestions:
-            found?.items.map((item) =>
-              suggestionOf({ ...item, sortText: likelySort(before, item.label, inFile) ?? item.sortText }, range),
-            ) ?? [],
-        }
+        // [U53] After a closing quote Pyright offers every name, and Enter would take the first.
+        const items = (found?.items ?? []).filter(
+          ({ label }) => !QUOTES.includes(triggerCharacter) || QUOTES.includes(label[0]!),
+        )
+        const own = items.map((item) =>
+          suggestionOf({ ...item, sortText: likelySort(before, item.label, inFile) ?? item.sortText }, range),
+        )
+        // In a comment or a string, Pyright has no list at all.
+        const isFree = !/\.\w*$|^\s*(from|import|def|class|async def)\s+[\w., ]*$/.test(before) && found !== null
+        const letter = before[startColumn - 1]
+        const imports = isFree && letter ? importsFor(letter, model.getValue(), importableIn(model), items, range) : []
+        return { suggestions: [...own, ...imports] }
       },
       async resolveCompletionItem(item, token) {
-        const full = await ask<CompletionItem>('completionItem/resolve', (item as Suggested).asked, token)
+        const { asked } = item as Suggested
+        const full = asked ? await ask<CompletionItem>('completionItem/resolve', asked, token) : null
         return full === null
           ? item
           : { ...item, detail: full.detail, documentation: markdownOf(full.documentation), tags: tagsOf(full.tags) }
@@ -113,6 +131,31 @@ function suggestionOf(item: CompletionItem, range: monaco.languages.CompletionIt
   }
 }
 
+/** [U54] Suggests the names with this first letter that are not in scope, after those that are. Each brings its import. */
+function importsFor(
+  letter: string,
+  text: string,
+  importable: readonly Importable[],
+  inScope: readonly CompletionItem[],
+  range: monaco.languages.CompletionItemRanges,
+): Suggested[] {
+  const taken = new Set(inScope.map(({ label }) => label))
+  return importable
+    .filter(({ name }) => name[0]!.toLowerCase() === letter.toLowerCase() && !taken.has(name))
+    .map((one, i) => {
+      const edit = importEdit(text, one, importable)
+      return {
+        label: { label: one.name, description: one.module ?? 'import' },
+        detail: statementOf(one),
+        kind: monaco.languages.CompletionItemKind[one.module === null ? 'Module' : 'Reference'],
+        sortText: `~${String(i).padStart(4, '0')}`,
+        insertText: one.name,
+        range,
+        additionalTextEdits: [{ range: rangeOf(edit.range), text: edit.newText }],
+      }
+    })
+}
+
 const tagsOf = (tags: readonly number[] = []) =>
   tags.includes(DEPRECATED_ITEM) ? [monaco.languages.CompletionItemTag.Deprecated] : []
 
@@ -134,7 +177,7 @@ function signaturesOf({
 }
 
 /** Monaco can show a location only if its model exists. */
-async function locationsOf(
+export async function locationsOf(
   found: Location[] | null,
   modelAt: Places['modelAt'],
   token: Cancellation,

@@ -1,4 +1,5 @@
 import { editorFiles, type EditorFolder } from './editor-files.ts'
+import { libraryNames, type Importable } from './importable.ts'
 import { Libraries } from './libraries.ts'
 import { startPyright, type Changes, type Pyright, type PyrightModule } from './pyright.ts'
 
@@ -14,14 +15,14 @@ export type ToServer =
     }
   | { kind: 'write'; changes: Changes }
   | { kind: 'read'; path: string; reply: MessagePort }
-export type FromServer = { kind: 'started' } | { kind: 'failed'; reason: string }
+export type FromServer = { kind: 'started'; importable: Importable[] } | { kind: 'failed'; reason: string }
 
 let pyright: Pyright | null = null
 
 self.onmessage = ({ data }: MessageEvent<ToServer>) => {
   if (data.kind === 'start')
     start(data).then(
-      () => post({ kind: 'started' }),
+      (importable) => post({ kind: 'started', importable }),
       (error: unknown) => post({ kind: 'failed', reason: String(error) }),
     )
   else if (data.kind === 'write') pyright?.write(data.changes)
@@ -30,9 +31,11 @@ self.onmessage = ({ data }: MessageEvent<ToServer>) => {
 
 const post = (message: FromServer) => self.postMessage(message)
 
-async function start({ port, folder, files, added }: Extract<ToServer, { kind: 'start' }>): Promise<void> {
+async function start({ port, folder, files, added }: Extract<ToServer, { kind: 'start' }>): Promise<Importable[]> {
   const [module, [sources, ...more]] = await Promise.all([loadPyright(folder), editorFiles(folder, '.zip')])
-  pyright = startPyright(module, port, new Libraries(sources!, [...more, ...added]), files)
+  const libraries = new Libraries(sources!, [...more, ...added])
+  pyright = startPyright(module, port, libraries, files)
+  return libraryNames(libraries)
 }
 
 /** A package for a learning platform has the script compressed, and a site as it is. */

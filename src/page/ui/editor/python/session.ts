@@ -3,6 +3,7 @@ import type { LessonStores } from '../../../stores/index.ts'
 import { connect, type Connection } from './connection.ts'
 import { editorFolder } from './editor-folder.ts'
 import { followWorkspace, pythonIn } from './sync-files.ts'
+import { projectNames, type Importable } from './importable.ts'
 import { initialize } from './initialize.ts'
 import type { PublishedDiagnostics } from './protocol.ts'
 import type { LibraryText } from './pyright.ts'
@@ -13,6 +14,8 @@ export interface Session {
   connection: Connection
   /** Reads a library's file, by Pyright's path for it. */
   read(path: string): Promise<LibraryText | null>
+  /** Lists what a file of the workspace can import, its own service's names first. */
+  importableIn(path: string): Importable[]
   close(): void
 }
 
@@ -29,9 +32,9 @@ export async function openSession(
   signal.addEventListener('abort', () => worker.terminate())
   const post = (message: ToServer, ...ports: MessagePort[]) => worker.postMessage(message, ports)
   const { port1, port2 } = new MessageChannel()
-  const started = new Promise<void>((resolve, reject) => {
+  const started = new Promise<Importable[]>((resolve, reject) => {
     worker.onmessage = ({ data }: MessageEvent<FromServer>) =>
-      data.kind === 'started' ? resolve() : reject(new Error(data.reason))
+      data.kind === 'started' ? resolve(data.importable) : reject(new Error(data.reason))
     worker.onerror = (event) => reject(new Error(event.message))
   })
   const files = Object.fromEntries(
@@ -50,8 +53,10 @@ export async function openSession(
     throw error
   }
   const unfollow = followWorkspace(workspace, connection, (changes) => post({ kind: 'write', changes }))
+  const ofLibraries = await started
   return {
     connection,
+    importableIn: (path) => [...projectNames(path, pythonIn(workspace), importRoots(lab)), ...ofLibraries],
     read: (path) =>
       new Promise((resolve) => {
         const { port1: answer, port2: reply } = new MessageChannel()

@@ -41,6 +41,11 @@ export function KeyHelp({ isOpen, onClose, commands }: { isOpen: boolean; onClos
               ['Arguments of a call', 'Ctrl+Shift+Space'],
               ['Documentation', 'F1'],
               ['Go to definition', 'F12'],
+              ['Find references', 'Shift+F12'],
+              ['Rename a symbol', 'F2'],
+              ['Quick fix', 'Ctrl+.'],
+              ['First editor', 'Ctrl+1'],
+              ['Second editor', 'Ctrl+2'],
               ['Screen reader mode', 'Alt+Shift+F1'],
               ['Leave the editor', 'Esc, then Tab'],
             ].map(([title, keys]) => (

@@ -26,6 +26,7 @@ type Overlay =
   | 'reset-all'
   | 'name-new'
   | 'name-rename'
+  | 'name-duplicate'
   | null
 
 /** The lesson's commands, their keys, and the dialogs that some of them open. */
@@ -66,7 +67,9 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       nextPane: focusNextPane,
       tell,
       saved: (words) => {
-        if (!showStatusMessage(words, stores.workspace.getState().files)) tell(words)
+        const { files } = stores.workspace.getState()
+        if (!showStatusMessage(words, files)) tell(words)
+        return (later) => void (stores.workspace.getState().files === files && showStatusMessage(later, files))
       },
     }),
     [app, navigate, stores],
@@ -100,7 +103,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
             onClose={close}
           />
           <there.NameDialog
-            how={overlay === 'name-new' ? 'new' : overlay === 'name-rename' ? 'rename' : null}
+            how={(['new', 'rename', 'duplicate'] as const).find((how) => overlay === `name-${how}`) ?? null}
             onClose={close}
           />
           <there.LinkDialog link={link} onClose={() => setLink('')} />

@@ -59,7 +59,7 @@ function lab({ run, shared }: LessonStores, page: PageActions): Command[] {
       title: live ? 'Save and apply my edits' : 'Save and start the lab',
       group: 'Lab',
       keys: 'Ctrl+S',
-      run: () => void (live ? apply(run.getState, page.saved) : start()),
+      run: () => void (live ? apply(run, page.saved) : start()),
     },
     {
       id: 'run',
@@ -73,6 +73,7 @@ function lab({ run, shared }: LessonStores, page: PageActions): Command[] {
       title: 'Stop the lab',
       group: 'Lab',
       keys: 'Ctrl+.',
+      outsideEditor: true,
       enabled: live,
       run: () => void run.getState().stop(),
     },
@@ -158,6 +159,7 @@ function files(stores: LessonStores, page: PageActions): Command[] {
   const { lesson, workspace, ui } = stores
   const { active, open, hold, files: all } = workspace.getState()
   const editing = canEdit(hold)
+  const isSplit = active !== '' && ui.getState().beside === active
   const beside = (step: 1 | -1) => {
     const state = workspace.getState()
     const at = state.open.indexOf(state.active)
@@ -180,6 +182,14 @@ function files(stores: LessonStores, page: PageActions): Command[] {
       keys: 'Alt+F2',
       enabled: editing && active !== '',
       run: () => page.nameFile('rename'),
+    },
+    {
+      id: 'duplicate-file',
+      title: `Duplicate ${active}…`,
+      group: 'Files',
+      paletteOnly: true,
+      enabled: editing && active !== '',
+      run: () => page.nameFile('duplicate'),
     },
     {
       id: 'delete-file',
@@ -208,6 +218,14 @@ function files(stores: LessonStores, page: PageActions): Command[] {
       keys: 'Alt+W',
       enabled: active !== '',
       run: () => workspace.getState().close(active),
+    },
+    {
+      id: 'split',
+      title: isSplit ? 'Close the second editor' : 'Split the editor',
+      group: 'Files',
+      keys: 'Ctrl+\\',
+      enabled: typeof all[active] === 'string',
+      run: () => ui.getState().showBeside(isSplit ? '' : active),
     },
     {
       id: 'next-file',

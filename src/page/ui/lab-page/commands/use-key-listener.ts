@@ -19,6 +19,7 @@ export function useKeyListener(commands: () => Command[], settings: SettingsStor
       if (document.querySelector(IN_THE_WAY) !== null) return
       const command = commands().find((command) => command.keys === keys)
       if (command === undefined || ((command.plain === true || typesCode(event)) && isTyping(event.target))) return
+      if (command.outsideEditor === true && isInEditor(event.target)) return
       if (command.plain === true && !settings.getState().singleKeys) return
       // The key is handled even if the command is disabled: Ctrl+S must never open the browser's dialog to save the
       // page.
@@ -51,7 +52,13 @@ export function bindingOf(keys: string): string {
   return [...modifiers, codeOf(key)].join('+')
 }
 
-const CODES: Record<string, string> = { '.': 'Period', ',': 'Comma', '[': 'BracketLeft', ']': 'BracketRight' }
+const CODES: Record<string, string> = {
+  '.': 'Period',
+  ',': 'Comma',
+  '[': 'BracketLeft',
+  ']': 'BracketRight',
+  '\\': 'Backslash',
+}
 
 function codeOf(key: string): string {
   if (/^[A-Z]$/.test(key)) return `Key${key}`
@@ -73,6 +80,8 @@ export const typesCode = ({
 
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
-  (target.isContentEditable ||
-    /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName) ||
-    target.closest('.monaco-editor') !== null)
+  (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName) || isInEditor(target))
+
+/** The editor's menus open beside it, inside the same component. */
+const isInEditor = (target: EventTarget | null): boolean =>
+  target instanceof Element && target.closest('.monaco-editor, .monaco-component') !== null

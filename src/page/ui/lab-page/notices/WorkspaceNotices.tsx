@@ -1,7 +1,7 @@
 import { lazy, Suspense, useState } from 'react'
 import { editsOf } from '../../../../contract/files.ts'
 import { HOSTED, useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
-import { Button, InlineCode } from '../../design/index.ts'
+import { Button, classes, InlineCode } from '../../design/index.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Notice } from '../../workbench/Notice.tsx'
 import styles from '../../workbench/Notices.module.css'
@@ -159,14 +159,31 @@ function ComposeProblems() {
               )}
               <InlineCode text={problem.message} />
             </p>
-            {problem.help !== '' && (
-              <p className={styles.help}>
-                <InlineCode text={problem.help} />
-              </p>
-            )}
+            {problem.help !== '' && <Help text={problem.help} />}
           </li>
         ))}
       </ul>
     </Notice>
+  )
+}
+
+/** Longer help, such as a list of all keys, would push the code out of view. In characters. */
+const LONG_HELP = 240
+
+/** [U52] The way out of a problem. Only the start of a long one is shown at first. */
+function Help({ text }: { text: string }) {
+  const [isOpen, setOpen] = useState(false)
+  const isLong = text.length > LONG_HELP
+  return (
+    <div className={styles.unfolds}>
+      <p className={classes(styles.help, isLong && !isOpen && styles.folded)} title={isLong ? text : undefined}>
+        <InlineCode text={text} />
+      </p>
+      {isLong && (
+        <button type="button" className={styles.place} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {isOpen ? 'Show less' : 'Show all'}
+        </button>
+      )}
+    </div>
   )
 }

@@ -21,8 +21,8 @@ interface DotsProps {
   state: TopologyView
   exchanges: ExchangesView
   routes: ReadonlyMap<string, Route>
-  live: boolean
-  still: StillDot[] | null
+  /** The moment in view; null for the present. */
+  past: Ns | null
 }
 
 /** The dots that move. `seen`: how many legs of each link have had their turn. */
@@ -41,7 +41,9 @@ const reducedMotion = () => (motionQuery ??= matchMedia('(prefers-reduced-motion
  * reduced motion, the number in flight beside the link replaces them. An animation makes the browser draw sixty frames
  * a second, so on an unattended page the dots take a step with each update instead.
  */
-export function Dots({ events, state, exchanges, routes, live, still }: DotsProps) {
+export default function Dots({ events, state, exchanges, routes, past }: DotsProps) {
+  const live = past === null
+  const still = live ? null : dotsOfThePast(exchanges, state, past)
   const layer = useRef<HTMLDivElement>(null)
   const { run } = useLessonStores()
   const moving = useRef<Moving>({ log: null, routes, seen: new Map(), playout: noPlayout() })
@@ -166,7 +168,7 @@ const waiting = (state: TopologyView) => [...state.links.values()].filter((l) =>
  * Returns the position of every exchange in progress at `t`. While a service works on one, its dot rests at that
  * service.
  */
-export function dotsOfThePast(exchanges: ExchangesView, { owners }: Pick<TopologyView, 'owners'>, t: Ns): StillDot[] {
+function dotsOfThePast(exchanges: ExchangesView, { owners }: Pick<TopologyView, 'owners'>, t: Ns): StillDot[] {
   const dots: StillDot[] = []
   for (const exchange of exchanges.list) {
     if (exchange.sent > t || (exchange.ended !== null && exchange.ended <= t)) continue

@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState } from 'react'
+import { lazy, Suspense, useMemo, useRef, useState } from 'react'
 import { useLesson, useRun, useStarting } from '../../../stores/index.ts'
 import { exchanges, faults, functions, timeline, topology } from '../../../../views/reducers/index.ts'
 import { Panel } from '../../design/index.ts'
@@ -6,7 +6,6 @@ import { InTurn } from '../../workbench/time/InTurn.tsx'
 import { useLabStatus, useMoment, useView, useWholeView } from '../../workbench/time/moment.ts'
 import { useSize } from '../parts/use-size.ts'
 import { Caption } from './Caption.tsx'
-import { Dots, dotsOfThePast } from './Dots.tsx'
 import { LinkButton } from './LinkButton.tsx'
 import { LinkLine } from './LinkLine.tsx'
 import { MapTable } from './MapTable.tsx'
@@ -16,6 +15,9 @@ import { heightOf, steadyPlaces, type Room } from './stable-layout.ts'
 import styles from './ServiceMap.module.css'
 import { Viewport } from './Viewport.tsx'
 import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
+
+/** Only a lab that runs needs them (U18), and the map can do without. */
+const Dots = lazy(() => import('./Dots.tsx').catch(() => ({ default: () => <></> })))
 
 /** A map that is only as high as necessary: the height that it aims for in px, and its largest share of the window. */
 const SNUG = { low: 112, share: 0.28 }
@@ -85,14 +87,17 @@ function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
                 <LinkLine key={link.id} link={link} route={routes.get(link.id)!} />
               ))}
             </svg>
-            <Dots
-              events={moment.events}
-              state={state}
-              exchanges={whole}
-              routes={routes}
-              live={moment.live}
-              still={moment.live ? null : dotsOfThePast(whole, state, moment.now)}
-            />
+            <Suspense>
+              {(starting || moment.events.length > 0) && (
+                <Dots
+                  events={moment.events}
+                  state={state}
+                  exchanges={whole}
+                  routes={routes}
+                  past={moment.live ? null : moment.now}
+                />
+              )}
+            </Suspense>
             {shown.links.map((link) => (
               <LinkButton key={link.id} link={link} route={routes.get(link.id)!} status={status} />
             ))}

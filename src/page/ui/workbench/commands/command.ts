@@ -8,6 +8,8 @@ export interface Command {
   keys?: string
   /** A key without Ctrl or Alt works only outside of text fields and the editor. */
   plain?: boolean
+  /** Inside the editor, the key is the editor's. */
+  outsideEditor?: boolean
   /**
    * Shown only in the palette: either one of many similar commands, or one that must not have a key that could be
    * pressed by accident.
@@ -27,7 +29,7 @@ export interface PageActions {
   /** Opens the choice of where labs run. */
   openPlaces(): void
   confirmReset(what: 'file' | 'all'): void
-  nameFile(how: 'new' | 'rename'): void
+  nameFile(how: 'new' | 'rename' | 'duplicate'): void
   download(): void
   /** Copies the files into a new project of the playground, and opens it. */
   openCopy(): void
@@ -37,6 +39,6 @@ export interface PageActions {
   nextPane(): void
   /** Shows a short message about something that is not visible elsewhere. */
   tell: Tell
-  /** Shows the effect of saving the code. */
-  saved(words: string): void
+  /** Shows the effect of saving the code. Returns a function that replaces the words, if they are still shown. */
+  saved(words: string): (later: string) => void
 }

@@ -1,5 +1,5 @@
 import type { AppStores, LessonStores } from '../../../stores/index.ts'
-import { ENLARGE_KEYS, isTextFolded } from '../layout.ts'
+import { BOUNDARIES, CODE_SHARE, ENLARGE_KEYS, isTextFolded } from '../layout.ts'
 import { releaseLayout, switchLayout } from '../write-or-watch.ts'
 import type { Command } from './command.ts'
 
@@ -7,6 +7,7 @@ import type { Command } from './command.ts'
 export function layoutCommands(app: AppStores, stores: LessonStores): Command[] {
   const settings = app.settings.getState()
   const { enlarged, enlarge } = stores.ui.getState()
+  const { 'code-above': kept, ...others } = settings.layout[BOUNDARIES] ?? {}
   return [
     {
       id: 'layout',
@@ -22,6 +23,13 @@ export function layoutCommands(app: AppStores, stores: LessonStores): Command[] 
       paletteOnly: true,
       enabled: stores.lesson.id in settings.layouts,
       run: () => releaseLayout(app, stores),
+    },
+    {
+      id: 'keep-lab',
+      title: kept === undefined ? 'Keep the lab open while I write' : 'Let the lab make room while I write',
+      group: 'View',
+      paletteOnly: true,
+      run: () => settings.setLayout(BOUNDARIES, kept === undefined ? { ...others, 'code-above': CODE_SHARE } : others),
     },
     {
       id: 'fold-prose',

@@ -26,7 +26,7 @@ export function undos(workspace: Workspace, tell: Tell) {
     .getState()
     .lost.map((loss, i) => ({
       id: `undo:${i}`,
-      title: `Undo ${loss.how} ${nameOf(loss)}`,
+      title: namesOf(loss).length === 0 ? `Undo adding ${addedBy(loss)}` : `Undo ${loss.how} ${nameOf(loss)}`,
       group: 'Files' as const,
       paletteOnly: true,
       run: () => bringBack(workspace, loss, tell),
@@ -41,13 +41,13 @@ function bringBack(workspace: Workspace, loss: Loss, tell: Tell): void {
   if (problem !== '') tell(`Cannot bring back ${nameOf(loss)}: ${problem}`)
   else if (workspace.getState().lost.includes(loss))
     tell('Another tab is editing these files. Choose “Edit here” first.')
+  else if (namesOf(loss).length === 0) tell(`Removed ${addedBy(loss)}.`)
   else tell(`${nameOf(loss)} ${namesOf(loss).length === 1 ? 'is' : 'are'} back.`)
 }
 
 /** Returns the files that had content before the loss. */
 const namesOf = ({ before }: Loss): string[] => Object.keys(before).filter((path) => before[path] !== null)
 
-function nameOf(loss: Loss): string {
-  const names = namesOf(loss)
-  return names.length === 1 ? names[0]! : `${names.length} files`
-}
+const listed = (names: string[]): string => (names.length === 1 ? names[0]! : `${names.length} files`)
+const nameOf = (loss: Loss): string => listed(namesOf(loss))
+const addedBy = ({ after }: Loss): string => listed(Object.keys(after))

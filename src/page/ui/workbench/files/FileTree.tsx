@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react'
-import { Ellipsis, FilePlus, Pencil, PencilLine, Trash2 } from 'lucide-react'
+import { Columns2, Copy, Ellipsis, FilePlus, Pencil, PencilLine, Trash2 } from 'lucide-react'
 import { isWithin } from '../../../stores/files.ts'
 import { editsOf } from '../../../../contract/files.ts'
 import { plural } from '../../../../lib/plural.ts'
@@ -20,14 +20,15 @@ const FEW_FILES = 8
 /** The project's folders and files. A folder shows the marks of everything in it. */
 export function FileTree() {
   const { NameDialog } = useParts()
-  const { workspace, ui } = useLessonStores()
+  const { lesson, workspace, ui } = useLessonStores()
   const files = useWorkspace((state) => state.files)
   const start = useWorkspace((state) => state.start)
   const active = useWorkspace((state) => state.active)
   const isEditable = useWorkspace((state) => canEdit(state.hold))
   const problems = useProblems()
   const [naming, setNaming] = useState<Naming | null>(null)
-  const { rows, toggle } = useRows(Object.keys(files), active)
+  const own = lesson.milestone === undefined ? [] : Object.keys(files).filter((path) => !Object.hasOwn(start, path))
+  const { rows, toggle } = useRows(Object.keys(files), [active, ...own])
   const edited = useMemo(() => Object.keys(editsOf(start, files)), [start, files])
   const frame = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -85,15 +86,19 @@ export function FileTree() {
   )
 }
 
-/** Whenever another file comes to the front, the folders above it expand. */
-function useRows(paths: readonly string[], active: string): { rows: FileRow[]; toggle(folder: string): void } {
+/**
+ * Whenever a file joins `wanted`, the folders above it expand. These are the file in front and, in a milestone, the
+ * learner's own.
+ */
+function useRows(paths: readonly string[], wanted: string[]): { rows: FileRow[]; toggle(folder: string): void } {
   const [expanded, setExpanded] = useState(
-    () => new Set((paths.length <= FEW_FILES ? paths : [active]).flatMap(foldersAbove)),
+    () => new Set((paths.length <= FEW_FILES ? paths : wanted).flatMap(foldersAbove)),
   )
-  const [revealed, setRevealed] = useState(active)
-  if (revealed !== active) {
-    setRevealed(active)
-    setExpanded(new Set([...expanded, ...foldersAbove(active)]))
+  const [revealed, setRevealed] = useState(wanted)
+  if (revealed.join() !== wanted.join()) {
+    const added = wanted.filter((path, i) => (i === 0 ? path !== revealed[0] : !revealed.includes(path)))
+    setRevealed(wanted)
+    setExpanded(new Set([...expanded, ...added.flatMap(foldersAbove)]))
   }
   return {
     rows: fileRows(paths, (folder) => expanded.has(folder)),
@@ -130,8 +135,15 @@ interface RowMenuProps {
 }
 
 function RowMenu({ row: { id: path, isExpanded }, isTabStop, onName, onDelete }: RowMenuProps) {
+  const { ui } = useLessonStores()
   const isFolder = isExpanded !== undefined
+  const isText = useWorkspace(({ files }) => typeof files[path] === 'string')
+  const openBeside = () => {
+    ui.getState().showBeside(path)
+    ui.getState().uncoverCode()
+  }
   const entries: MenuEntry[] = [
+    ...(isText ? [{ id: 'beside', title: 'Open to the side', icon: <Columns2 />, onSelect: openBeside }] : []),
     {
       id: 'new',
       title: 'New file here…',
@@ -145,6 +157,7 @@ function RowMenu({ row: { id: path, isExpanded }, isTabStop, onName, onDelete }:
       keys: 'F2',
       onSelect: () => onName({ how: 'rename', path }),
     },
+    { id: 'duplicate', title: 'Duplicate…', icon: <Copy />, onSelect: () => onName({ how: 'duplicate', path }) },
     { id: 'delete', title: isFolder ? 'Delete folder' : 'Delete', icon: <Trash2 />, danger: true, onSelect: onDelete },
   ]
   return (

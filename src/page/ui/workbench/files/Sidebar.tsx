@@ -23,6 +23,7 @@ function useSidebarView(): SidebarView | null {
   return sidebarView({
     sidebar: useUi((ui) => ui.sidebar),
     isCodeCovered: useUi((ui) => ui.isCodeCovered),
+    beside: useUi((ui) => ui.beside),
     fileTree: useSettings((settings) => settings.fileTree),
     isLarge: isLargeProject(useLessonStores()),
     isPhone: useIsPhone(),

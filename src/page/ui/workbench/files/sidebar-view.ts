@@ -4,16 +4,17 @@ import type { SidebarView } from '../../../stores/ui.ts'
 /** Until the learner has chosen, a project with more files than this shows the file tree. */
 const HANDFUL = 5
 
-interface Facts extends Pick<UiState, 'sidebar' | 'isCodeCovered'>, Pick<Settings, 'fileTree'> {
+interface Facts extends Pick<UiState, 'sidebar' | 'isCodeCovered' | 'beside'>, Pick<Settings, 'fileTree'> {
   isLarge: boolean
   isPhone: boolean
 }
 
 /** What the sidebar shows; null if it is closed. On a phone it covers the code, so it opens only on request. */
-export function sidebarView({ sidebar, isCodeCovered, fileTree, isLarge, isPhone }: Facts): SidebarView | null {
+export function sidebarView({ sidebar, isCodeCovered, beside, fileTree, isLarge, isPhone }: Facts): SidebarView | null {
   if (isPhone) return isCodeCovered ? sidebar : null
   if (sidebar === 'search') return sidebar
-  return (fileTree === 'auto' ? isLarge : fileTree === 'shown') ? 'files' : null
+  // Two editors need the room.
+  return (fileTree === 'auto' ? isLarge && beside === '' : fileTree === 'shown') ? 'files' : null
 }
 
 /** Only the files that a project began with count, for adding one must not open the tree. A milestone will grow. */
