@@ -1,3 +1,4 @@
+import { explained } from '../contract/failure-text.ts'
 import type { Verdict } from '../contract/grade.ts'
 import { withGuards } from '../contract/guards.ts'
 import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
@@ -119,6 +120,8 @@ async function checkVariant(
     run: runRequest(variant.files, await host.withPackages(variant.files, variant.lab), lesson.seeds[0] ?? 1),
     checks: lesson.checks,
     seeds: options.seeds,
+    // Authors are shown what a learner with the starter reads.
+    ...(variant.kind === 'starter' ? explained(variant.files) : {}),
     ...(options.only === undefined ? {} : { only: options.only }),
   }
   const found = await (options.results ?? noCache)(

@@ -1,3 +1,4 @@
+import { failureText } from '../contract/failure-text.ts'
 import type { CheckResult } from '../contract/grade.ts'
 import { failing } from './results.ts'
 
@@ -14,7 +15,6 @@ export interface Read {
  */
 export function learnerReads(results: CheckResult[]): Read[] {
   return [...Map.groupBy(failing(results), ({ id }) => id).values()].map(([first]) => {
-    const { hidden, title, message, hint } = first!
-    return hidden ? { title: 'Hidden check', message: '', hint } : { title, message, hint }
+    return { title: first!.hidden ? 'Hidden check' : first!.title, ...failureText(first!) }
   })
 }

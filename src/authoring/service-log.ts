@@ -1,7 +1,7 @@
 import type { LabEvent } from '../contract/events.ts'
 import type { CheckResult } from '../contract/grade.ts'
 import { logOf } from '../checks/grade/wait-until-ready.ts'
-import { withoutLibraryFrames } from '../checks/grade/traceback.ts'
+import { withoutLibraryFrames } from '../contract/library-frames.ts'
 
 /** The number of lines to show of a service's stderr for a failed check. */
 const MAX_LINES = 15

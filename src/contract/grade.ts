@@ -21,6 +21,11 @@ export const checkRequestSchema = z.object({
   first: z.optional(z.array(z.string())),
   /** How many runs with random faults a check makes that judges services by its objectives; RANDOM_RUNS by default. */
   randomRuns: z.optional(z.int().check(z.minimum(1))),
+  /**
+   * [G39] Asks for the `cause` of each failure. `starter`: the text files that the learner began with, which tell their
+   * own lines from the lesson's.
+   */
+  explain: z.optional(z.object({ starter: z.record(z.string(), z.string()) })),
   /** Untrusted services: where the runtime can, it runs them in another thread than the kernel and the grader. */
   apart: z.optional(z.array(z.string())),
 })
@@ -53,6 +58,25 @@ const startFailureSchema = z.object({
 })
 export type StartFailure = z.infer<typeof startFailureSchema>
 
+/** [G39] Something that the lab knows about a failure: a sentence, the lines that it is about, and their variables. */
+const findingSchema = z.object({
+  text: z.string(),
+  code: z.array(z.object({ file: z.string(), line: z.number(), text: z.string() })),
+  variables: z.array(z.tuple([z.string(), z.string()])),
+})
+export type Finding = z.infer<typeof findingSchema>
+
+export const causeSchema = z.object({
+  /** The most telling first. A hidden check has none. */
+  findings: z.array(findingSchema),
+  /**
+   * [G45] Set if the first finding is a mistake whatever the lesson is about, so that its hint does not apply. Checks
+   * that fail for the same mistake have the same text here.
+   */
+  mistake: z.optional(z.string()),
+})
+export type Cause = z.infer<typeof causeSchema>
+
 /** The result of one check on one seed. */
 export const checkResultSchema = z.object({
   /** pytest's node id without the seed: checks/test_timeout.py::test_answers_in_budget */
@@ -79,6 +103,8 @@ export const checkResultSchema = z.object({
   hash: z.string(),
   /** Set if the check failed because a service did not start. `message` says so, too. */
   notStarted: z.optional(startFailureSchema),
+  /** [G39] Set if the request asks to `explain`, and the lab knows more than the check has said. */
+  cause: z.optional(causeSchema),
 })
 export type CheckResult = z.infer<typeof checkResultSchema>
 

@@ -131,6 +131,8 @@ export type ProcessInput =
   | { kind: 'signal'; signal: Signal }
   /** Runs the command of a health check in the container, and kills it after the timeout. */
   | { kind: 'check'; argv: string[]; timeout: Ns }
+  /** [G40] Report what the program's own code does. It comes with every step of a replay that explains a failure. */
+  | { kind: 'observe' }
   /** A line that was entered in the program's console. */
   | { kind: 'eval'; id: string; code: string }
   /** For a broker: a message to publish, a request to read again, or a fault inside it that begins or ends. */
@@ -168,6 +170,8 @@ export type ProcessOutput =
   | { kind: 'blocked'; since: Ns; what: string; file?: string; line?: number }
   /** [F35] See the event `thread.switch`. */
   | { kind: 'switched'; file: string; line: number; visit: number; other: string }
+  /** [G40] Something that the program's own code did, as JSON. It is not logged. */
+  | { kind: 'observed'; text: string; work?: Work }
   /** A health check has ended. `lacks`: what a lab could not do for it, so that its code means nothing. */
   | { kind: 'checked'; code: number; output: string; lacks?: string }
   /** The result of a line in the console. */
@@ -219,6 +223,14 @@ export interface EnvironmentStart {
 export interface Work {
   fd: number
   at: Ns
+}
+
+/** [G40] An `observed` output: `seq` is that of the next event, and `conn` the connection that the work came on. */
+export interface Observed {
+  process: string
+  seq: number
+  conn: number | undefined
+  text: string
 }
 
 /** `more`: the code is incomplete and did not run. */

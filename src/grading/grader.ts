@@ -1,5 +1,6 @@
 import { messageOf } from '../lib/error-message.ts'
 import { sha256 } from '../node/system/files.ts'
+import { explained } from '../contract/failure-text.ts'
 import { isSame, type Files } from '../contract/files.ts'
 import { GRADED_RUNS, type CheckRequest, type CheckResult, type StartFailure, type Verdict } from '../contract/grade.ts'
 import { passedOnEverySeed, selecting, withGuards } from '../contract/guards.ts'
@@ -21,6 +22,7 @@ import { projectIn } from '../node/read-folder.ts'
 import { withPackages } from '../node/packages/provide.ts'
 import { runRequest } from '../runtime/run-request.ts'
 import { createProcessRuntime, isOverLimit } from '../node/sandbox/index.ts'
+import { WITHHELD_CHECKS } from './grading-yaml.ts'
 import { guardsAmong, hasUnlistedGuards, ONLY_WITHHELD } from './guards.ts'
 import { replayOf, type Replayed } from './sitting.ts'
 import { unseenSeedOf, withUnseenFailures } from './unseen-data.ts'
@@ -52,7 +54,7 @@ export interface Grade {
 /** [G23] A guard has 0 `points`, and takes `cost` off the grade if it fails. */
 export type GradedCheck = Pick<
   CheckResult,
-  'id' | 'title' | 'seed' | 'outcome' | 'points' | 'guard' | 'cost' | 'hidden' | 'message' | 'hint' | 'hash'
+  'id' | 'title' | 'seed' | 'outcome' | 'points' | 'guard' | 'cost' | 'hidden' | 'message' | 'hint' | 'hash' | 'cause'
 >
 
 export interface GradedLesson extends Pick<LoadedLesson, 'earlier'> {
@@ -267,7 +269,7 @@ const gradeOfSitting = (sitting: Replayed): Grade => ({
 })
 
 function gradeOf(lesson: Lesson, { points, pointsMax, error, results }: Verdict): Grade {
-  const checks = results.map(gradedCheck)
+  const checks = results.map((result) => gradedCheck(result, lesson))
   // The judge runs none of the learner's code, so its failure is that of the checks or of the grader.
   if (error !== '') return { points: 0, pointsMax: lesson.points, problem: error, ...UNGRADED, checks }
   const dead = results.find(({ notStarted }) => notStarted)
@@ -275,20 +277,25 @@ function gradeOf(lesson: Lesson, { points, pointsMax, error, results }: Verdict)
   return { points, pointsMax, problem: '', ...(notStarted && { notStarted }), checks }
 }
 
-function gradedCheck({
-  id,
-  title,
-  seed,
-  outcome,
-  points,
-  guard,
-  cost,
-  hidden,
-  message,
-  hint,
-  hash,
-}: CheckResult): GradedCheck {
-  return { id, title, seed, outcome, points, ...(guard && { guard, cost }), hidden, message, hint, hash }
+function gradedCheck(
+  { id, title, seed, outcome, points, guard, cost, hidden, message, hint, hash, cause }: CheckResult,
+  { seeds }: Lesson,
+): GradedCheck {
+  // [G47] Variables would give away the data of a check, or of a seed, that learners may not know.
+  const isOpen = !hidden && !id.startsWith(WITHHELD_CHECKS) && seeds.includes(seed)
+  return {
+    id,
+    title,
+    seed,
+    outcome,
+    points,
+    ...(guard && { guard, cost }),
+    hidden,
+    message,
+    hint,
+    hash,
+    ...(cause && isOpen && { cause }),
+  }
 }
 
 async function requestOf({ lesson, seeds }: GradedLesson, files: Files): Promise<CheckRequest> {
@@ -303,6 +310,7 @@ async function requestOf({ lesson, seeds }: GradedLesson, files: Files): Promise
     run: runRequest(project.files, lab, seeds[0] ?? 1),
     checks: lesson.checks,
     seeds,
+    ...explained(starterOf(lesson)),
     apart: untrusted(lesson, project.lab, learners, project.files),
   }
 }

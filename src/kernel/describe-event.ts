@@ -132,6 +132,8 @@ function input(input: ProcessInput): string {
       return `sees a file change (${input.path})`
     case 'limit':
       return 'gets new resource limits'
+    case 'observe':
+      return 'is observed'
     case 'switches':
       return input.plan ? 'starts to switch threads' : 'no longer switches threads'
     case 'publish':

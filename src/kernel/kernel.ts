@@ -1,7 +1,7 @@
 import type { ClusterHost, ControlPlane } from '../contract/cluster.ts'
 import type { EventKind, EventOf, LabEvent } from '../contract/events.ts'
 import type { Lab, LabService } from '../contract/lab.ts'
-import type { Process, ProcessFactory } from '../contract/process.ts'
+import type { Observed, Process, ProcessFactory } from '../contract/process.ts'
 import type { RunRequest } from '../contract/run.ts'
 import type { SocketNews } from '../contract/sockets.ts'
 import type { Ns } from '../lib/time.ts'
@@ -27,6 +27,8 @@ export interface Kernel {
    * Called with the complete answer to an `http` command if the log has only the beginning. It does not affect the run.
    */
   onBody: ((request: string, text: string) => void) | undefined
+  /** [G40] While it is set, programs report what their own code does. That costs them processor time. */
+  observer?: ((observed: Observed) => void) | undefined
   /** Set if the lab has a cluster. */
   cluster?: { plane: ControlPlane; host: ClusterHost }
   /** The living processes, by their index in the state; null before a process is created and after it has ended. */

@@ -22,7 +22,7 @@ import { onFile } from './volumes.ts'
 import type { ProcessState } from './state.ts'
 import { warnLoopbackOnly } from './loopback-only.ts'
 import { write } from './output-rate-limit.ts'
-import { onSwitched } from './faults/thread-switches.ts'
+import { onSwitched, runsPython } from './faults/thread-switches.ts'
 import { rethrowMachineFailure } from '../contract/machine-failure.ts'
 
 /** Runs a process: passes all inputs of this instant in one call, then applies its outputs in order (SPEC T1). */
@@ -38,6 +38,7 @@ export function stepProcess(k: Kernel, p: number): void | Promise<void> {
   }
   process.owed = false
   const inputs = process.inbox
+  if (k.observer && runsPython(k, p)) inputs.unshift({ kind: 'observe' })
   process.inbox = []
   process.wake = null
   k.state.lastStepped = process.name
@@ -177,6 +178,11 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
     case 'worked':
       noteUnwanted(k, workedOn(k, process, output.work))
       return
+    case 'observed': {
+      const conn = workedOn(k, process, output.work)?.[0]
+      k.observer?.({ process: process.name, seq: k.log.length, conn, text: output.text })
+      return
+    }
     case 'problem': {
       const { code, message, file, line } = output
       emit(k, 'problem', process.name, { code, message, file, line })

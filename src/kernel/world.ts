@@ -99,6 +99,11 @@ export class World {
     this.#k.onBody = listener
   }
 
+  /** [G40] From now on, passes on what the programs' own code does. Only a restored checkpoint ends their reports. */
+  observe(observer: Kernel['observer']): void {
+    this.#k.observer = observer
+  }
+
   /** Creates the processes and schedules the start of those that wait for no other. */
   boot(): void | Promise<void> {
     const { seed, epoch, lab } = this.#k.request

@@ -21,6 +21,7 @@ export interface EntryPoints {
   on_signal: PyCallable
   on_eval: PyCallable
   on_switches: PyCallable
+  on_observe: PyCallable
   begin: PyCallable
   next_segment: PyCallable
   run: PyCallable

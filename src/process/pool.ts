@@ -33,6 +33,7 @@ const ENTRY_NAMES = [
   'on_signal',
   'on_eval',
   'on_switches',
+  'on_observe',
   'begin',
   'next_segment',
   'run',

@@ -492,6 +492,9 @@ export class PyodideProcess implements Process {
       case 'switches':
         entry.on_switches(JSON.stringify(input.plan))
         break
+      case 'observe':
+        entry.on_observe()
+        break
       case 'eval':
         entry.on_eval(input.id, input.code)
         break
@@ -540,6 +543,7 @@ export class PyodideProcess implements Process {
           }
         : toOutput(kind, number, payload)
     if (output.kind === 'send' || output.kind === 'connect' || output.kind === 'worked') this.belong(output)
+    if (output.kind === 'observed') this.belong(output)
     if (output.kind === 'exit') this.exited = true
     this.outputs.push(output)
   }

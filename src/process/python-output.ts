@@ -23,6 +23,8 @@ export function toOutput(kind: string, number: number, payload: unknown): Proces
       return { kind, fd: number }
     case 'worked':
       return { kind }
+    case 'observed':
+      return { kind, text: payload as string }
     case 'problem': {
       const [code, file, ...message] = (payload as string).split('\n')
       return { kind, code: code!, message: message.join('\n'), ...(file ? { file, line: number } : {}) }

@@ -155,6 +155,7 @@ function take<S>(
     }
     case 'limit':
     case 'switches':
+    case 'observe':
   }
 }
 

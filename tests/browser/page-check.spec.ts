@@ -64,7 +64,7 @@ test('[U30] a failed check opens the request that it names, with its message and
   await shown(page.getByTestId('response-status').filter({ hasText: '500' }))
   await shown(message)
   await shown(exception)
-  await shown(page.getByRole('link', { name: 'orders/main.py, line 35' }))
+  await shown(page.getByRole('link', { name: 'orders/main.py, line 36' }))
   await page.getByRole('button', { name: 'Open the logs' }).click()
   await expect(page.getByRole('tab', { name: /^Logs/, selected: true })).toBeVisible()
   await shown(message)

@@ -21,7 +21,9 @@ describe('faultline test', () => {
     const dir = inFolder(project({ 'greeter/main.py': app('', '{}') }))
     const bad = await faultline(dir, 'test', '.')
     expect(bad.code).toBe(1)
-    expect(bad.stdout).toContain('✗ It says hello (seed 1)\n    the body was {}\n    Hint: Say hello to the world.\n')
+    expect(bad.stdout).toContain(
+      '✗ It says hello (seed 1)\n    the body was {}\n    For `GET /hello`, these lines of yours ran.\n      greeter/main.py:7 | return {}\n    Hint: Say hello to the world.\n',
+    )
     expect(bad.stdout).toContain('checks/test_hello.py:8: AssertionError')
     expect(bad.stdout).toContain('2 checks, 1 failed: 1 of 3 points')
     const json = await faultline(dir, 'test', '.', '--json', '-k', 'hello and not status')
@@ -71,7 +73,9 @@ describe('faultline test', () => {
     expect(breaks.stdout).toContain(
       '    greeter ended its stderr with:\n      ERROR:    Exception in ASGI application\n',
     )
-    expect(breaks.stdout.split('ZeroDivisionError').length).toBe(2)
+    // Once as the cause, and once in what the service printed.
+    expect(breaks.stdout.split('greeter raised an exception at greeter/main.py:').length).toBe(2)
+    expect(breaks.stdout.split('ZeroDivisionError').length).toBe(3)
     expect(breaks.stdout).toContain('✗ It says hello (seed 2, as on seed 1)\n✗ Status (seed 2, as on seed 1)\n')
     const dead = await faultline(inFolder(project({ 'greeter/main.py': 'def (\n' })), 'test', '.')
     expect(dead.stdout).toContain('    greeter did not start: it ended with code 1: SyntaxError')

@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { afterAll, describe, expect, it, vi } from 'vitest'
+import { failureLines } from '../../src/contract/failure-text.ts'
 import { gradedLessons } from '../../src/grading/course.ts'
 import { Grader, type Grade, type GradedLesson } from '../../src/grading/grader.ts'
 import { NOTHING_WITHHELD, type Withheld } from '../../src/grading/grading-yaml.ts'
@@ -44,6 +45,19 @@ it('[G21] a grade names the service that did not start, with its traceback and l
     message: expect.stringMatching(/^greeter did not start: .*SyntaxError/),
     traceback: expect.stringContaining('async def hello()'),
   })
+})
+
+it('[G46] [G47] a grade has the cause of a failure, but not for a withheld check or seed', async () => {
+  const more = 'def test_more(lab):\n    assert lab.get("http://greeter:8001/hello").ok\n'
+  const withheld = { ...NOTHING_WITHHELD, seeds: [77], checks: () => ({ 'checks/withheld/test_w.py': more }) }
+  const { checks } = await grade(await load(courseAt(), withheld), app('', '{"hello": wrold}'))
+  const isOpen = ({ id, seed }: Grade['checks'][number]): boolean => !id.includes('withheld') && seed !== 77
+  expect(checks.filter(isOpen).map((check) => failureLines(check)[0])).toEqual(
+    Array(4).fill("greeter raised an exception at greeter/main.py:7: `NameError: name 'wrold' is not defined`"),
+  )
+  expect(checks.filter((check) => !isOpen(check)).map(({ outcome, cause }) => [outcome, cause])).toEqual(
+    Array.from({ length: 5 }, () => ['failed', undefined]),
+  )
 })
 
 describe('[G22] no grade', () => {

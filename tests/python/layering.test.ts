@@ -18,6 +18,7 @@ const LAYERS = [
   'packages',
   'patches',
   'functions',
+  'observer',
   'program',
 ]
 /** Modules that connect the layers. No layer may import them. */

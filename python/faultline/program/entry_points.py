@@ -27,6 +27,9 @@ from .launch import launch
 
 __all__ = ['attach', 'begin', 'collect', 'deadline', 'inbox_address', 'launch', 'next_segment', 'on_eval', 'run', 'work_address']
 
+# The flags of the code of an `async def`: CO_COROUTINE and CO_ASYNC_GENERATOR.
+_IS_ASYNC = 0x80 | 0x200
+
 
 def prime_proxy_table(take):
     """Passes bytes to JavaScript once, so that Pyodide reserves its place for such values now (pool.ts)."""
@@ -83,9 +86,10 @@ def _interrupted(_signal, frame):
         return
     place = user_frame(frame)
     where = f' in {place.f_code.co_name}()' if place is not None else ''
+    pause = '`await asyncio.sleep(0)`' if place is not None and place.f_code.co_flags & _IS_ASYNC else '`time.sleep(0)`'
     message = (f'ran too long{where}. Does this loop ever end? Nothing else in this service could run in that time. '
                f'The limit is {machine.host.budget() // 20_000} million iterations and calls. If the loop ends, '
-               'break it up by calling `await asyncio.sleep(0)` every few rounds')
+               f'break it up by calling {pause} every few rounds')
     report('stuck', message, place)
     machine.stuck = Stuck(message)
     raise machine.stuck
@@ -169,6 +173,11 @@ def on_switches(plan: str) -> None:
 
     from ..emulation import thread_switches
     thread_switches.configure(json.loads(plan))
+
+
+def on_observe() -> None:
+    from ..observer import observe
+    observe.begin_step()
 
 
 def collect():

@@ -1,6 +1,7 @@
 import type { CheckRequest, CheckResult, Verdict } from '../../contract/grade.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
+import { Causes } from './cause/causes.ts'
 import { LabApi } from './lab-api.ts'
 import { shownOf, type Shown } from './failure-evidence.ts'
 import { runExperimentFile } from './experiment/run.ts'
@@ -81,6 +82,7 @@ class Session {
   #world: GradeWorld | null = null
   #notStarted: NotStarted | null = null
   readonly #crashes: StartUpCrashes
+  readonly #causes: Causes
   /** Results of the learner's tests, by seed, file and services. */
   readonly #tests = new Map<string, { answer: TestsAnswer; failed: Shown | null }>()
   /**
@@ -106,6 +108,7 @@ class Session {
     this.#worlds = new FreshWorlds(request.run, deps)
     this.#otherWorlds = new OtherWorlds(request.run, deps)
     this.#crashes = new StartUpCrashes(request.run.lab, this.#worlds)
+    this.#causes = new Causes(request, this.#worlds)
     this.#search = new SearchInCheck(request, deps.searches)
     this.#yieldNow = yieldRegularly(deps.realNow)
   }
@@ -331,10 +334,17 @@ class Session {
       at: shown?.at ?? world?.now ?? 0,
       hash: shown?.hash ?? world?.log.hash() ?? '',
     }
+    const isOwnWorld = this.#shown === null && world === this.#opened?.world && !this.#deps.isSteered
     await this.#search.close()
     const final = await this.#blameStartUp(whole, shown)
+    // Other worlds may have files from the check, which are not the learner's to see. A steered one cannot be replayed.
+    const cause = final.shown && isOwnWorld ? await this.#causes.of(final.result, final.shown.log) : undefined
     this.#check = null
-    const reported = { ...final.result, seed: this.#reportedSeed({ seed: whole.seed, unseen }) }
+    const reported = {
+      ...final.result,
+      ...(cause && { cause }),
+      seed: this.#reportedSeed({ seed: whole.seed, unseen }),
+    }
     this.#results.push(reported)
     this.#listener.result(reported)
     if (final.shown) this.#listener.log(reported.id, reported.seed, final.shown.log)

@@ -4,7 +4,7 @@ import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { StartFailure } from '../../contract/grade.ts'
 import type { Lab, LabService } from '../../contract/lab.ts'
 import { SECOND } from '../../lib/time.ts'
-import { withoutLibraryFrames } from './traceback.ts'
+import { withoutLibraryFrames } from '../../contract/library-frames.ts'
 import { runWorld, type GradeWorld, type LabWorld, type ProcessState } from './advance-time.ts'
 
 /**

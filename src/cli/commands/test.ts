@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { explained, failureLines } from '../../contract/failure-text.ts'
 import type { Files } from '../../contract/files.ts'
 import { servicesIn } from '../../contract/folder.ts'
 import { gradedFiles, gradedLab } from '../../contract/learner-files.ts'
@@ -6,6 +7,7 @@ import type { CheckResult, Verdict } from '../../contract/grade.ts'
 import { GUARDS_EXPLAINED, isGuard, withGuards } from '../../contract/guards.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
+import { starterOf } from '../../contract/milestones.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import { variantOf } from '../../contract/drawn-values.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
@@ -58,7 +60,7 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
       options.json ?? false,
       loaded.chosenBy ?? loaded.folder,
     )
-  const { lab, files, checks } = await readTested(dir, loaded, options)
+  const { lab, files, checks, starter } = await readTested(dir, loaded, options)
   const seeds = options.seeds ?? checks.seeds
   const runtime = createProcessRuntime({ isBrief: true })
   const release = onInterrupt(() => runtime.dispose())
@@ -67,6 +69,7 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
       run: runRequest(files, lab, seeds[0]!),
       checks: checks.files,
       seeds,
+      ...explained(starter),
       ...(options.only === undefined ? {} : { only: options.only }),
       ...(options.randomRuns === undefined ? {} : { randomRuns: options.randomRuns }),
     }
@@ -100,6 +103,7 @@ interface Tested {
   lab: Lab
   files: Files
   checks: Checks
+  starter: Files
 }
 
 async function readTested(
@@ -114,6 +118,7 @@ async function readTested(
     return {
       lab: await withPackagesOrWarn(dir.endsWith('.zip') ? null : dir, files, lab, 'project'),
       files,
+      starter: {},
       checks: ownChecks(dir, checksFrom(dir, { files, checks }, folder)),
     }
   }
@@ -125,7 +130,12 @@ async function readTested(
     process.stderr.write(
       `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(plain).join(', ')}\n`,
     )
-  return { lab: await withPackagesOrWarn(lesson.folder, files, gradedLab(given, lab, readLab(own).lab)), files, checks }
+  return {
+    lab: await withPackagesOrWarn(lesson.folder, files, gradedLab(given, lab, readLab(own).lab)),
+    files,
+    checks,
+    starter: starterOf(given),
+  }
 }
 
 function ownChecks(dir: string, files: Files): Checks {
@@ -167,7 +177,7 @@ const exitCode = ({ error, results }: Verdict): number => (error !== '' ? BROKEN
 
 /** Prints each result as it comes. If a failure has already been explained for another seed or check, only names it. */
 function teller(guards: string[]): CheckListener {
-  const explained = new Map<string, string>()
+  const told = new Map<string, string>()
   const shown = new Set<string>()
   let last: { result: CheckResult; again: boolean } | null = null
   const starts = new Starts(false)
@@ -175,11 +185,14 @@ function teller(guards: string[]): CheckListener {
     starting: starts.take,
     result(result) {
       starts.clear()
-      const key = isNotStarted(result) ? result.message : `${result.id} ${result.message}`
-      const before = explained.get(key)
+      const shared = isNotStarted(result) ? result.message : result.cause?.mistake
+      const own = `${result.id} ${result.message}`
+      const key = shared !== undefined && !told.has(own) ? shared : own
+      const before = told.get(key)
       last = { result, again: before !== undefined }
-      if (isBad(result) && before === undefined)
-        explained.set(key, isNotStarted(result) ? 'above' : `on seed ${result.seed}`)
+      if (isBad(result) && !isNotStarted(result) && !told.has(own)) told.set(own, `on seed ${result.seed}`)
+      if (isBad(result) && shared !== undefined && !result.hidden) told.set(shared, 'above')
+      if (isNotStarted(result)) told.set(result.message, 'above')
       sayResult(result, before, isGuard(result.id, guards))
     },
     log(_id, _seed, events) {
@@ -193,7 +206,7 @@ function teller(guards: string[]): CheckListener {
 
 /** `before`: where the same failure has already been explained. */
 function sayResult(result: CheckResult, before: string | undefined, guard: boolean): void {
-  const { outcome, title, seed, message, hint, explanation, id } = result
+  const { outcome, title, seed, message, explanation, id } = result
   if (outcome === 'skipped') {
     say(`${dim('-')} ${plain(title)} ${dim(`(seed ${seed}) skipped${message === '' ? '' : `: ${plain(message)}`}`)}`)
     return
@@ -201,8 +214,10 @@ function sayResult(result: CheckResult, before: string | undefined, guard: boole
   const again = isBad(result) && before !== undefined ? `, as ${before}` : ''
   say(`${mark(!isBad(result))} ${plain(title)} ${dim(`(${guard ? 'guard, ' : ''}seed ${seed}${again})`)}`)
   if (!isBad(result) || before !== undefined) return
-  say(indent(bad(plain(message)), '    '))
-  if (hint !== '') say(indent(`Hint: ${plain(hint)}`, '    '))
+  // Whoever runs this command has the checks' files, so it shows the message of a hidden check, too.
+  const [first = '', ...rest] = failureLines({ ...result, hidden: false })
+  say(indent(bad(plain(first)), '    '))
+  for (const line of rest) say(indent(plain(line), '    '))
   // The first line repeats the message.
   const more = isNotStarted(result) ? explanation.split('\n').slice(1).join('\n') : `${id}\n${explanation}`
   say(dim(indent(plain(more.trim()), '    | ')))

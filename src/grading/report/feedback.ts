@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { gzipSync } from 'fflate'
 import { packTar } from 'modern-tar'
+import { failureLines } from '../../contract/failure-text.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { zipOf } from '../../node/archive/zip.ts'
 import type { Submission } from '../intake/submissions.ts'
@@ -89,9 +90,9 @@ function textOf({ standings, ungraded, excused }: LearnerResults): string {
         problem,
         notStarted?.message ?? '',
         notStarted?.traceback ?? '',
-        ...failed.flatMap(({ title, hidden, message, hint }) => [
-          `Failed: ${hidden ? 'a hidden check' : title}`,
-          ...[hidden ? '' : message, hint].map((text) => text && `  ${text}`),
+        ...failed.flatMap((check) => [
+          `Failed: ${check.hidden ? 'a hidden check' : check.title}`,
+          ...failureLines(check).map((text) => `  ${text}`),
         ]),
       ]
     }),

@@ -1,3 +1,4 @@
+import { failureLines } from '../../contract/failure-text.ts'
 import { plural } from '../../lib/plural.ts'
 import { passes, type GradedAttempt } from '../best-attempt.ts'
 import type { Grade } from '../grader.ts'
@@ -104,14 +105,17 @@ ${listed.some(({ guard }) => guard) && html`<small>A check that the starter alre
 }
 
 /** For a hidden check, learners see only that it failed, and its hint. */
-function checkOf({ title, hidden, points, cost, passed, message, hint }: CheckSummary): Html {
+function checkOf(check: CheckSummary): Html {
+  const { title, hidden, points, cost, passed } = check
   const worth = cost === undefined ? `${passed ? points : 0} of ${points}` : passed ? 'no points' : `−${cost}`
-  const details = passed
-    ? []
-    : [hidden ? '' : message, hint === '' ? '' : `Hint: ${hint}`].filter((text) => text !== '')
+  const details = passed ? [] : failureLines(check)
   return html`<li><span role="img" aria-label="${passed ? 'Passed' : 'Failed'}" class="${passed ? 'pass' : 'fail'}">${passed ? '✓' : '✗'}</span>
-<span>${hidden ? 'A hidden check' : title}</span><span class="soft">${worth}</span>${details.map((text) => html`<small>${withCode(text)}</small>`)}</li>`
+<span>${hidden ? 'A hidden check' : title}</span><span class="soft">${worth}</span>${details.map(detailOf)}</li>`
 }
+
+/** Lines of code and variables are indented. */
+const detailOf = (text: string): Html =>
+  text.startsWith('  ') ? html`<small class="source">${text.slice(2)}</small>` : html`<small>${withCode(text)}</small>`
 
 const SOURCES = {
   table: 'from the table of times',

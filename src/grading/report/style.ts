@@ -15,7 +15,7 @@ header{display:flex;gap:24px;align-items:center;min-height:48px;padding:8px max(
 header b::before{content:'';display:inline-block;width:10px;height:10px;margin-right:8px;border-radius:3px;background:var(--accent)}
 main{max-width:1232px;margin:0 auto;padding:20px 16px 48px}
 h1{font-size:1.6rem;line-height:1.25;margin:0 0 4px;letter-spacing:-.015em}h2{font-size:1.05rem;margin:0 0 12px}h3{font-size:.9rem;margin:0 0 8px}
-p{margin:0 0 8px}a{color:var(--accent);text-underline-offset:2px}.soft,small{color:var(--soft)}small{display:block;font-size:.8rem}
+p{margin:0 0 8px}a{color:var(--accent);text-underline-offset:2px}.soft,small{color:var(--soft)}small{display:block;font-size:.8rem}.source{font-family:ui-monospace,monospace;white-space:pre-wrap;overflow-wrap:anywhere}
 section,.card{background:var(--surface);border:1px solid var(--line);border-radius:12px;padding:16px;margin-top:16px;min-width:0}
 section>h2{display:flex;flex-wrap:wrap;gap:4px 12px;align-items:baseline}.score{margin-left:auto;font-variant-numeric:tabular-nums}
 .columns{display:grid;gap:0 16px;grid-template-columns:repeat(auto-fit,minmax(min(100%,420px),1fr))}.columns>*{min-width:0}

@@ -45,7 +45,7 @@ function planOf(k: Kernel, p: number): SwitchPlan | null {
 }
 
 /** Simulated servers have no threads. The environments of a function do run Python. */
-function runsPython(k: Kernel, p: number): boolean {
+export function runsPython(k: Kernel, p: number): boolean {
   const process = processAt(k, p)
   return Boolean(process.execution) || serverOf(serviceFor(k, process)) === undefined
 }

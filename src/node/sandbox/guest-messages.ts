@@ -44,6 +44,7 @@ const FIELDS: Record<Exclude<ProcessOutput['kind'], OfServers>, Record<string, K
   stdout: { text: 'string' },
   stderr: { text: 'string' },
   worked: {},
+  observed: { text: 'string' },
   problem: { code: 'string', message: 'string' },
   blocked: { since: 'number', what: 'string' },
   switched: { file: 'string', line: 'number', visit: 'number', other: 'string' },

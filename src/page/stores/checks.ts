@@ -1,4 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import { explained } from '../../contract/failure-text.ts'
+import { starterOf } from '../../contract/milestones.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import {
   gradedFiles,
@@ -100,6 +102,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
       run: requestOf(runId, files, lab, lesson.seeds[0] ?? 1),
       checks: { ...inputs.checks() },
       seeds: lesson.seeds,
+      ...explained(starterOf(lesson)),
       ...(first.length > 0 ? { first } : {}),
     }
   }

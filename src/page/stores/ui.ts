@@ -47,6 +47,8 @@ export interface UiState {
   /** The filter of the logs as typed, and the request whose entries they show; null for all. */
   logFilter: string
   logRequest: TracedRequest | null
+  /** `seq` of the traceback at which the logs were opened. */
+  logEntry: number | null
   /** The filter of the traces as typed, and the request that is selected there. */
   traceFilter: string
   traced: TracedRequest | null
@@ -83,7 +85,7 @@ export interface UiState {
   selectProcess(process: string | null): void
   filterLogs(filter: string): void
   /** Shows all entries of a service, or of a request and all that it caused. */
-  showLogs(of: string | TracedRequest): void
+  showLogs(of: string | TracedRequest, entry?: number): void
   filterTraces(filter: string): void
   selectRequest(request: TracedRequest | null): void
   /** Shows a request in the traces. */
@@ -134,6 +136,7 @@ export function createUi(): UiStore {
       selectedProcess: null,
       logFilter: '',
       logRequest: null,
+      logEntry: null,
       traceFilter: '',
       traced: null,
       metricsView: 'services',
@@ -155,8 +158,9 @@ export function createUi(): UiStore {
       raiseLab: (isLabRaised) => set({ isLabRaised }),
       selectProcess: (selectedProcess) => set({ selectedProcess }),
       filterLogs: (logFilter) => set({ logFilter }),
-      showLogs: (of) =>
+      showLogs: (of, entry) =>
         set({
+          logEntry: entry ?? null,
           selectedProcess: typeof of === 'string' ? of : null,
           logRequest: typeof of === 'string' ? null : of,
           logFilter: '',

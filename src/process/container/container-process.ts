@@ -30,7 +30,7 @@ interface OwnState {
   /** How many programs and checks have started. */
   started: number
   /** The latest of these inputs, which each new program gets before it starts. */
-  settings: Partial<Record<'limit' | 'switches', ProcessInput>>
+  settings: Partial<Record<'limit' | 'switches' | 'observe', ProcessInput>>
   /** The end of the last program, which explains the container's end if the codes are the same. */
   lastExit: Exit | null
   /** `lacks`: what a lab could not do for it. */
@@ -110,7 +110,7 @@ export class ContainerProcess implements Process {
       this.#endCheck()
       this.#own.check = { deadline: this.#now + input.timeout, output: '' }
       this.#open(CHECK, input.argv)
-    } else if (input.kind === 'limit' || input.kind === 'switches') {
+    } else if (input.kind === 'limit' || input.kind === 'switches' || input.kind === 'observe') {
       this.#own.settings = { ...this.#own.settings, [input.kind]: input }
       for (const program of this.#programs) program.give(input)
     } else if (input.kind === 'eval') {

@@ -47,7 +47,9 @@ export class ProcessTree implements Process {
     if (table.isUsed) {
       for (const input of inputs) {
         const receivers =
-          input.kind === 'limit' || input.kind === 'switches' ? table.members : table.sockets.receiversOf(input)
+          input.kind === 'limit' || input.kind === 'switches' || input.kind === 'observe'
+            ? table.members
+            : table.sockets.receiversOf(input)
         for (const member of receivers) member.inputs.push(input)
       }
       return this.#takeTurns(step)

@@ -1,3 +1,4 @@
+import { failureText } from '../../contract/failure-text.ts'
 import { plural } from '../../lib/plural.ts'
 import { WITHHELD_CHECKS } from '../../grading/grading-yaml.ts'
 import { plain } from '../../lib/terminal-text.ts'
@@ -81,7 +82,9 @@ function blockerOf({ notStarted, problem }: Grade): Blocker | undefined {
 
 function explanation(failures: Check[], withheldSeeds: readonly number[]): string {
   const open = failures.find(({ seed }) => !withheldSeeds.includes(seed))
-  const { hidden, message, hint, cost } = open ?? failures[0]!
-  const reason = open === undefined ? ON_WITHHELD_SEED : hidden ? '' : clipped(message)
+  const check = open ?? failures[0]!
+  const { cost } = check
+  const { message, hint } = failureText(check)
+  const reason = open === undefined ? ON_WITHHELD_SEED : clipped(message)
   return [reason, hint && `Hint: ${clipped(hint)}`, cost && brokenGuard(cost)].filter(Boolean).join('\n')
 }

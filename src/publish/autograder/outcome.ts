@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { causeSchema } from '../../contract/grade.ts'
 
 const checkSchema = z.object({
   id: z.string(),
@@ -9,6 +10,7 @@ const checkSchema = z.object({
   hidden: z.boolean(),
   message: z.string(),
   hint: z.string(),
+  cause: z.optional(causeSchema),
   guard: z.boolean().optional(),
   cost: z.number().optional(),
 })

@@ -1,3 +1,4 @@
+import { failureText } from '../../contract/failure-text.ts'
 import type { OfficialResult, Submission } from '../../contract/school.ts'
 import type { Grade } from '../../grading/grader.ts'
 
@@ -25,11 +26,10 @@ export const resultShownToLearner = (grade: Grade): OfficialResult => ({
   problem: grade.problem || (grade.notStarted?.message ?? ''),
   isUngraded: grade.isUngraded ?? false,
   ...(grade.sitting && { passed: grade.sitting.passed }),
-  checks: grade.checks.map(({ title, seed, outcome, hidden, message, hint }) => ({
-    title: hidden ? 'A hidden check' : title,
-    seed,
-    outcome,
-    message: hidden ? '' : message,
-    hint,
+  checks: grade.checks.map((check) => ({
+    title: check.hidden ? 'A hidden check' : check.title,
+    seed: check.seed,
+    outcome: check.outcome,
+    ...failureText(check),
   })),
 })

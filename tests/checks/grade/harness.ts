@@ -35,6 +35,7 @@ export interface Graded extends Verdict {
 export interface GradeOptions {
   seeds?: number[]
   only?: string
+  explain?: CheckRequest['explain']
   limits?: Partial<Limits>
   /** False if no process supports checkpoints. */
   checkpoints?: boolean
@@ -63,6 +64,7 @@ export async function grade(
     },
     checks,
     seeds: options.seeds ?? [1],
+    ...(options.explain ? { explain: options.explain } : {}),
     ...(options.only ? { only: options.only } : {}),
   }
   const verdict = await runChecks(

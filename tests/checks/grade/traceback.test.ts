@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withoutLibraryFrames } from '../../../src/checks/grade/traceback.ts'
+import { foldLibraryFrames, withoutLibraryFrames } from '../../../src/contract/library-frames.ts'
 
 const lines = (text: string): string[] => text.split('\n')
 
@@ -40,4 +40,12 @@ it('reads those of an exception group', () => {
 it('leaves other logs alone', () => {
   const log = ['  File "notes.txt" is missing', 'a', '', '    b']
   expect(withoutLibraryFrames(log)).toEqual(log)
+})
+
+it('[U48] counts each run of library frames', () => {
+  const library = '  File "/usr/lib/sandbox/site.zip/a.py", line 1, in run\n    run()\n'
+  const own = '  File "/app/main.py", line 3, in total\n    total()\n'
+  expect(foldLibraryFrames(`Traceback:\n${library}${library}${own}${library}KeyError: 1`)).toBe(
+    `Traceback:\n  ... 2 library frames\n${own}  ... 1 library frame\nKeyError: 1`,
+  )
 })

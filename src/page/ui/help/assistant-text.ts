@@ -1,3 +1,4 @@
+import { failureText } from '../../../contract/failure-text.ts'
 import type { LabEvent, Lesson } from '../../stores/contract.ts'
 import { isSame, textOf, type Files } from '../../../contract/files.ts'
 import type { CheckSummary } from '../../stores/index.ts'
@@ -38,7 +39,7 @@ export function assistantText({ lesson, task, files, check, log }: Question): st
     `# The lesson: ${lesson.title}\n\n${lesson.summary}\n\n${beginning(task, TASK)}`,
     hidden
       ? `# The check that fails\n\nIt is hidden. Its hint: ${shown.hint}`
-      : `# The check that fails: ${title}\n\n${shown.message}\n\n${fenced(beginning(shown.explanation, EXPLANATION))}`,
+      : `# The check that fails: ${title}\n\n${failureText(shown).message}\n\n${fenced(beginning(shown.explanation, EXPLANATION))}`,
     events.length === 0
       ? ''
       : `# What happened\n\nTimes are minutes and seconds of the simulated clock.\n\n${fenced(events.join('\n'))}`,

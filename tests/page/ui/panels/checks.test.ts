@@ -29,6 +29,23 @@ it('[G21] a service that does not start is one finding, for hidden checks too', 
   expect(byReason(summariseChecks([dead('a'), { ...dead('b'), hidden: true }]))).toHaveLength(1)
 })
 
+it('[U47] checks that fail for one mistake are one finding, which a hidden check joins only if another shows it', () => {
+  const failed = (id: string, mistake: string, hidden = false) => ({
+    ...checkResult(id, 'failed'),
+    message: `what ${id} saw`,
+    hidden,
+    cause: { findings: [], mistake },
+  })
+  const results = [
+    failed('a', 'x'),
+    failed('b', 'x'),
+    failed('c', 'x', true),
+    failed('d', 'y', true),
+    failed('e', 'y', true),
+  ]
+  expect(byReason(summariseChecks(results)).map((same) => same.map(({ id }) => id).join())).toEqual(['a,b,c', 'd', 'e'])
+})
+
 it('lines of the learner’s own files are found in messages and tracebacks', () => {
   const find = (file: string) => ({ '/app/main.py': 'orders/main.py', 'orders/main.py': 'orders/main.py' })[file]
   const traceback =

@@ -1,4 +1,5 @@
 import { Crosshair, Lightbulb, MessageCircleQuestion } from 'lucide-react'
+import { partsOfFailure } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import {
   isOwnProject,
@@ -13,6 +14,7 @@ import { Button, InlineCode, Mark } from '../../design/index.ts'
 import { ExceptionNote } from '../http/ExceptionNote.tsx'
 import { wholeView } from '../../workbench/time/moment.ts'
 import { FailureMessage } from './FailureMessage.tsx'
+import { Findings } from './Findings.tsx'
 import { FindPointOfNoReturn, PointOfNoReturn } from './PointOfNoReturn.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './ChecksPanel.module.css'
@@ -57,7 +59,8 @@ export function SameFailure({ summaries }: { summaries: readonly CheckSummary[] 
           <ShowMoment result={shown} title={titleOf(first)} />
           <AskAssistant summary={first} />
         </div>
-        <Hint hint={shown.hint} />
+        <Findings findings={partsOfFailure(shown).findings.slice(1)} />
+        <Hint result={shown} />
         <Traceback result={shown} />
         <details>
           <summary>The {summaries.length} checks</summary>
@@ -154,8 +157,9 @@ function Why({ summary }: { summary: CheckSummary }) {
         {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
         <AskAssistant summary={summary} />
       </div>
+      <Findings findings={partsOfFailure(shown).findings.slice(1)} />
       {!summary.hidden && <PointOfNoReturn result={shown} title={summary.title} />}
-      <Hint hint={shown.hint} />
+      <Hint result={shown} />
       <Traceback result={shown} />
       {!summary.hidden && !shown.notStarted && shown.explanation !== '' && (
         <details>
@@ -187,7 +191,7 @@ function AskAssistant({ summary }: { summary: CheckSummary }) {
   )
 }
 
-/** The message, and the exception behind the response that it is about. */
+/** [U47] The message and the first finding. In a search, that is the exception behind the response. */
 function Reason({ result }: { result: CheckResult }) {
   const log = useChecks((state) => state.logs.get(logKey(result.id, result.seed)))
   const outcome = result.request === undefined ? undefined : log?.[result.events[0]!]
@@ -195,16 +199,31 @@ function Reason({ result }: { result: CheckResult }) {
     outcome?.kind === 'http.response' && outcome.status >= 500
       ? wholeView(exchanges, log!).byId.get(outcome.exchange)
       : undefined
+  const { lead, findings } = partsOfFailure({ ...result, hidden: false })
   return (
     <>
+      <Findings findings={lead} isMistake />
       {result.message !== '' && <FailureMessage result={result} log={log} />}
-      {exchange && <ExceptionNote exchange={exchange} log={log!} />}
+      <Findings findings={findings.slice(0, 1)} />
+      {exchange && !result.cause && <ExceptionNote exchange={exchange} log={log!} />}
     </>
   )
 }
 
-function Hint({ hint }: { hint: string }) {
-  return hint === '' ? null : (
+/** After a mistake, the hint is folded away: it is about the lesson's topic, which may be done well. */
+function Hint({ result }: { result: CheckResult }) {
+  const { hint } = result
+  if (hint === '') return null
+  if (partsOfFailure(result).hint === '')
+    return (
+      <details>
+        <summary>The lesson’s hint, which may not apply</summary>
+        <p className={styles.seeds}>
+          <InlineCode text={hint} />
+        </p>
+      </details>
+    )
+  return (
     <details className={styles.hint} open>
       <summary>
         <Lightbulb aria-hidden /> Hint

@@ -1,15 +1,18 @@
 import type { CheckSummary } from '../../../stores/index.ts'
 
 /**
- * Groups failures with the same message and hint, at the position of the first. Hidden checks do not say why they
- * failed, so they are grouped only if a service did not start.
+ * [U47] Groups failures with the same mistake, or the same message and hint, at the position of the first. Hidden checks
+ * do not say why they failed, so they only join a mistake that another check shows, or a service that did not start.
  */
 export function byReason(summaries: readonly CheckSummary[]): readonly (readonly CheckSummary[])[] {
-  return [...Map.groupBy(summaries, reasonOf).values()]
+  const shown = new Set(summaries.flatMap((one) => (one.hidden ? [] : (one.shown.cause?.mistake ?? []))))
+  return [...Map.groupBy(summaries, (one) => reasonOf(one, shown)).values()]
 }
 
-function reasonOf({ id, hidden, outcome, shown }: CheckSummary): string {
+function reasonOf({ id, hidden, outcome, shown }: CheckSummary, mistakes: ReadonlySet<string>): string {
   if (shown.notStarted) return `service ${shown.notStarted.service}`
+  const mistake = shown.cause?.mistake
+  if (mistake !== undefined && mistakes.has(mistake)) return `mistake ${mistake}`
   const isExplained = (outcome === 'failed' || outcome === 'error') && !hidden && shown.message !== ''
   return isExplained ? `${shown.message}\n${shown.hint}` : `check ${id}`
 }

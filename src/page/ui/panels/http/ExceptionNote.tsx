@@ -1,30 +1,85 @@
-import type { ReactNode } from 'react'
-import type { LabEvent } from '../../../../contract/events.ts'
-import { exceptionIn, logs, tracebackOf, type Exchange } from '../../../../views/reducers/index.ts'
+import type { EventOf, LabEvent } from '../../../../contract/events.ts'
+import { exceptionIn, logs, tracebackOf, type Exchange, type LogEntry } from '../../../../views/reducers/index.ts'
+import { useLessonStores } from '../../../stores/index.ts'
+import { Button } from '../../design/index.ts'
 import { wholeView } from '../../workbench/time/moment.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
-import { usePlaces } from '../parts/code-references.ts'
+import { usePlaces, type Place } from '../parts/code-references.ts'
 import styles from './Responses.module.css'
 
-/** Names the exception that caused an error response, and the line that raised it. */
+/** Names the exception that caused an error response, and the line that raised it. `isLinked`: to the logs. */
 export function ExceptionNote({
   exchange,
   log,
-  children,
+  isLinked = false,
 }: {
   exchange: Exchange
   log: readonly LabEvent[]
-  children?: ReactNode
+  isLinked?: boolean
 }) {
-  const places = usePlaces()
   const traceback = tracebackOf(exchange, wholeView(logs, log))
-  if (traceback === null) return null
-  const { process, text } = traceback
-  const place = places(text, process).at(-1)
+  return traceback && <Raised traceback={traceback} what="raised an exception" isLinked={isLinked} />
+}
+
+/** [U49] The exception with which a process has ended, or why the lab has ended it. */
+export function CrashNote({ exit, log }: { exit: EventOf<'process.exit'>; log: readonly LabEvent[] }) {
+  const places = usePlaces()
+  const { process, t, detail } = exit
+  const problem = log.findLast((event) => event.kind === 'problem' && event.process === process && event.t === t)
+  const traceback = wholeView(logs, log).entries.findLast(
+    (one) => one.traceback && one.process === process && one.t === t,
+  )
+  if (problem?.kind !== 'problem')
+    return traceback ? (
+      <Raised traceback={traceback} what="crashed" isLinked />
+    ) : (
+      <Note process={process} what="crashed" text={detail || `exit code ${exit.code}`} isLinked />
+    )
+  const [place] = problem.file === undefined ? [] : places(`File "${problem.file}", line ${problem.line}`, process)
+  const text =
+    exit.cause === 'error' && traceback && problem.code !== 'import-error'
+      ? exceptionIn(traceback.text)
+      : problem.message
+  return (
+    <Note
+      process={process}
+      what={exit.cause === 'limit' ? 'was ended' : 'crashed'}
+      place={place}
+      text={text}
+      entry={traceback?.seq}
+      isLinked
+    />
+  )
+}
+
+function Raised({
+  traceback: { process, text, seq },
+  ...rest
+}: {
+  traceback: LogEntry
+  what: string
+  isLinked: boolean
+}) {
+  const place = usePlaces()(text, process).at(-1)
+  return <Note process={process} place={place} text={exceptionIn(text)} entry={seq} {...rest} />
+}
+
+interface NoteProps {
+  process: string
+  what: string
+  place?: Place | undefined
+  text: string
+  /** `seq` of the traceback. */
+  entry?: number | undefined
+  isLinked: boolean
+}
+
+function Note({ process, what, place, text, entry, isLinked }: NoteProps) {
+  const { ui } = useLessonStores()
   return (
     <div className={styles.raised}>
       <p>
-        {process} raised an exception
+        {process} {what}
         {place && (
           <>
             {' '}
@@ -36,8 +91,12 @@ export function ExceptionNote({
         )}
         :
       </p>
-      {children}
-      <code>{exceptionIn(text)}</code>
+      {isLinked && (
+        <Button size="sm" variant="quiet" onPress={() => ui.getState().showLogs(process, entry)}>
+          Open the logs
+        </Button>
+      )}
+      <code>{text}</code>
     </div>
   )
 }

@@ -9,15 +9,15 @@ import {
   type Exchange,
   type ExchangeLookup,
 } from '../../../../views/reducers/index.ts'
-import { Badge, Button, classes, IconButton, Mark } from '../../design/index.ts'
+import { Badge, classes, IconButton, Mark } from '../../design/index.ts'
 import { useMoment, useView } from '../../workbench/time/moment.ts'
 import { LongText } from '../parts/LongText.tsx'
 import { Calls } from './Calls.tsx'
-import { ExceptionNote } from './ExceptionNote.tsx'
+import { CrashNote, ExceptionNote } from './ExceptionNote.tsx'
 import { headersText } from './headers.ts'
 import { meaningOf, outcomeOf, outcomeText, type SentRequest } from './history.ts'
 import { pretty } from './pretty.ts'
-import { whyRefused } from './why-refused.ts'
+import { fatalExit, whyRefused } from './why-refused.ts'
 import styles from './Responses.module.css'
 
 /** Headers that tell the caller what to do next. They are shown beside the body, and the others on request. */
@@ -67,18 +67,14 @@ export function ResponseView({
         </IconButton>
       </header>
       {isWaiting && live && isPaused && <p>The lab is paused. Resume it on the time bar.</p>}
-      {outcome.kind === 'failed' && <WhyRefused sent={sent} error={outcome.error} />}
+      {outcome.kind === 'failed' && <WhyRefused sent={sent} error={outcome.error} took={outcome.took} />}
       {exchange?.fault != null && (
         <p className={styles.byFault}>
           <Mark meaning="injected" /> This response comes from {faultName(exchange.fault)}, not from {exchange.to}.
         </p>
       )}
       {exchange && outcome.kind === 'answered' && outcome.status >= 500 && (
-        <ExceptionNote exchange={exchange} log={events}>
-          <Button size="sm" variant="quiet" onPress={() => ui.getState().showLogs(exchange.to)}>
-            Open the logs
-          </Button>
-        </ExceptionNote>
+        <ExceptionNote exchange={exchange} log={events} isLinked />
       )}
       {response && <Content response={response} />}
       {exchange && <Calls exchange={exchange} exchanges={exchanges} />}
@@ -111,8 +107,11 @@ function Content({ response: { body, headers } }: { response: NonNullable<Exchan
   )
 }
 
-function WhyRefused({ sent, error }: { sent: SentRequest; error: string }) {
-  const { processes, owners } = useView(topology, useMoment())
+function WhyRefused({ sent, error, took }: { sent: SentRequest; error: string; took: number }) {
+  const moment = useMoment()
+  const { processes, owners } = useView(topology, moment)
+  const exit = fatalExit(sent, took, processes.values(), moment.events)
+  if (exit) return <CrashNote exit={exit} log={moment.events} />
   // A Service's own refusal says that it has no endpoints, and no single pod explains it.
   const why = whyRefused(
     sent,

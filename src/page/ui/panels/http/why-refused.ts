@@ -1,3 +1,4 @@
+import type { EventOf, LabEvent } from '../../../../contract/events.ts'
 import type { ProcessView } from '../../../../views/reducers/index.ts'
 import type { SentRequest } from './history.ts'
 
@@ -29,4 +30,29 @@ export function whyRefused(
   return had === ''
     ? `${hostname} was not listening yet. It is now, so send the request again.`
     : `${had} It is running again, so send the request again.`
+}
+
+/**
+ * [U49] The exit that left a request without a response, if the service's own code has caused it: during the request,
+ * or before it if the service is still down. Restarting it would not help.
+ */
+export function fatalExit(
+  { request, t }: Pick<SentRequest, 'request' | 't'>,
+  took: number,
+  processes: Iterable<ProcessView>,
+  log: readonly LabEvent[],
+): EventOf<'process.exit'> | undefined {
+  if (!URL.canParse(request.url)) return undefined
+  const { hostname } = new URL(request.url)
+  const own = [...processes].filter(({ name, service }) => service === hostname || name === hostname)
+  const isDown = own.every(({ state }) => state === 'crashed')
+  if (own.every(({ crashes }) => crashes === 0)) return undefined
+  const exit = log.findLast(
+    (event): event is EventOf<'process.exit'> =>
+      event.kind === 'process.exit' &&
+      (isDown || event.t <= t + took) &&
+      own.some(({ name }) => name === event.process),
+  )
+  if (!exit || exit.code === 0 || exit.cause === 'crash' || exit.cause === 'stop') return undefined
+  return isDown || exit.t >= t ? exit : undefined
 }

@@ -23,6 +23,7 @@ import { VirtualList } from '../parts/VirtualList.tsx'
 import { copyAsWritten } from './copying.ts'
 import { EntryDetails } from './EntryDetails.tsx'
 import { FilterBar } from './FilterBar.tsx'
+import { foldedText } from './folded.ts'
 import { Histogram } from './Histogram.tsx'
 import { LogRow, leadOf } from './LogRow.tsx'
 import { isPlain, linesFor, useRuler } from './ruler.tsx'
@@ -60,6 +61,8 @@ function Logs({ moment }: { moment: Moment }) {
 
   const shown = countUpTo(matching, moment)
   const at = selected === null ? -1 : indexOf(matching, selected)
+  const wanted = useUi((state) => state.logEntry)
+  const opened = wanted === null ? -1 : matching.findLastIndex(({ seq, traceback }) => traceback && seq === wanted)
   const onKey = (event: KeyboardEvent) => {
     const [first, last] = inView.current
     const to = { ArrowDown: at < 0 ? first : at + 1, ArrowUp: at < 0 ? last : at - 1 }[event.key]
@@ -111,14 +114,14 @@ function Logs({ moment }: { moment: Moment }) {
               settled={settled}
               layout={`${columns} ${showProcess} ${key}`}
               height={(entry) =>
-                linesFor(entry.shown, leadOf(entry, showProcess), columns) * LINE_PX +
+                linesFor(foldedText(entry), leadOf(entry, showProcess), columns) * LINE_PX +
                 (entry.traceback ? TRACEBACK_PX : 0)
               }
               guessed={(entry) => !isPlain(entry.shown)}
               row={(entry, index) => (
                 <LogRow
                   entry={entry}
-                  text={entry.shown}
+                  text={foldedText(entry)}
                   level={entry.level}
                   index={index}
                   columns={columns}
@@ -127,7 +130,8 @@ function Logs({ moment }: { moment: Moment }) {
                   places={places}
                 />
               )}
-              reveal={at}
+              reveal={at < 0 ? opened : at}
+              revealFrom={at < 0 ? opened : -1}
               onView={(first, last) => {
                 inView.current = [first, last]
               }}

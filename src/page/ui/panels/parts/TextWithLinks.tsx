@@ -18,7 +18,13 @@ export function TextWithLinks({ text }: { text: string }) {
 }
 
 /** A link instead of a button, so that the text can be selected and copied across it. */
-export function PlaceLink({ place: { path, line }, children }: { place: Place; children: ReactNode }) {
+export function PlaceLink({
+  place: { path, line },
+  children,
+}: {
+  place: Pick<Place, 'path' | 'line'>
+  children: ReactNode
+}) {
   const { ui } = useLessonStores()
   return (
     <a

@@ -1,0 +1,248 @@
+"""Follows the program's own code with `sys.monitoring`. src/checks/grade/cause/observations.ts describes what it reports."""
+
+import asyncio
+import gc
+import inspect
+import itertools
+import json
+import re
+import sys
+import warnings
+from collections import Counter
+from collections.abc import Callable
+from functools import cache, wraps
+from types import CodeType, CoroutineType, FrameType, FunctionType, TracebackType
+from typing import Any
+
+from ..core import errors
+from ..core.machine import machine
+from .frameworks import invalid_fields, rejection_of
+from .values import fields_of, message_of, name_of, show, variables_of
+
+TOOL = 3
+# How often a place is reported in one step. A loop that computes would otherwise take far longer than it did.
+VISITS = 40
+
+_REQUEST_LINE = re.compile(rb"([A-Z]+ \S+) HTTP/1")
+# These steer a program; they are no errors.
+_CONTROL = (StopIteration, StopAsyncIteration, GeneratorExit, asyncio.CancelledError)
+_NUMBER = "_faultline_number"
+
+monitoring = sys.monitoring
+_numbers = itertools.count(1)
+_visits: Counter[tuple[object, ...]] = Counter()
+_is_own_file = cache(errors.is_own_file)
+
+
+def begin_step() -> None:
+    if monitoring.get_tool(TOOL) is None:
+        _start()
+    if any(count > VISITS for count in _visits.values()):
+        monitoring.restart_events()
+    _visits.clear()
+
+
+def _start() -> None:
+    events = monitoring.events
+    callbacks = {
+        events.LINE: _on_line,
+        events.CALL: _on_call,
+        events.PY_RETURN: _on_return,
+        events.RAISE: _on_raise,
+        events.PY_UNWIND: _on_unwind,
+    }
+    monitoring.use_tool_id(TOOL, "faultline observer")
+    for event, callback in callbacks.items():
+        monitoring.register_callback(TOOL, event, callback)
+    _follow_coroutines()
+    _follow_requests()
+    _tell_failed_tasks()
+    monitoring.set_events(TOOL, sum(callbacks))
+
+
+def _tell(kind: str, **fields: Any) -> None:
+    machine.emit("observed", 0, json.dumps({"kind": kind, **fields}))
+
+
+def _place(frame: FrameType) -> dict[str, Any]:
+    return {"file": frame.f_code.co_filename, "line": frame.f_lineno}
+
+
+def _is_own(frame: FrameType | None) -> bool:
+    return frame is not None and _is_own_file(frame.f_code.co_filename)
+
+
+def _is_worn(*place: object) -> bool:
+    _visits[place] += 1
+    return _visits[place] > VISITS
+
+
+def _harmless(describe: Callable[..., None]) -> Callable[..., None]:
+    """An exception would surface in the program. The failure is then explained without this observation."""
+
+    @wraps(describe)
+    def guarded(*given: Any) -> None:
+        try:
+            describe(*given)
+        except Exception:
+            return
+
+    return guarded
+
+
+def _on_line(code: CodeType, line: int) -> object:
+    if not _is_own_file(code.co_filename) or _is_worn(id(code), line):
+        return monitoring.DISABLE
+    # The setting belongs to a thread's state, of which each strand has its own.
+    sys.set_coroutine_origin_tracking_depth(1)
+    return _tell("line", file=code.co_filename, line=line)
+
+
+def _on_return(code: CodeType, offset: int, value: object) -> object:
+    if not _is_own_file(code.co_filename) or _is_worn(id(code), offset, "return"):
+        return monitoring.DISABLE
+    frame = sys._getframe(1)
+    return None if _is_own(frame.f_back) else _tell_return(frame, value)
+
+
+@_harmless
+def _tell_return(frame: FrameType, value: object) -> None:
+    _tell("return", **_function(frame), value=show(value), variables=variables_of(frame))
+    _tell_unstarted([value, *frame.f_locals.values()])
+
+
+def _function(frame: FrameType) -> dict[str, Any]:
+    return {**_place(frame), "name": frame.f_code.co_name, "first": frame.f_code.co_firstlineno}
+
+
+# -- exceptions ------------------------------------------------------------------------------------------------------
+def _on_raise(code: CodeType, _offset: int, error: BaseException) -> None:
+    if issubclass(type(error), _CONTROL):
+        return
+    if _is_own_file(code.co_filename):
+        frame = sys._getframe(1)
+        if not _is_worn(id(code), frame.f_lineno, "raise"):
+            _tell_raise(error, frame, frame.f_lineno)
+    elif code.co_filename.endswith(("/fastapi/routing.py", "/starlette/routing.py")):
+        _tell_rejection(error, sys._getframe(1))
+
+
+@_harmless
+def _tell_raise(error: BaseException, frame: FrameType, line: int) -> None:
+    """Called for each of the program's frames that an exception reaches, the innermost first."""
+    number = fields_of(error).setdefault(_NUMBER, next(_numbers))
+    message = invalid_fields(error) or message_of(error)
+    place = {**_place(frame), "line": line}
+    _tell("raise", **place, number=number, type=name_of(type(error)), message=message, variables=variables_of(frame))
+    _tell_unstarted([*frame.f_locals.values(), error.obj if type(error) is AttributeError else None])
+
+
+@_harmless
+def _tell_rejection(error: BaseException, frame: FrameType) -> None:
+    traceback = error.__traceback__
+    rejection = rejection_of(error, frame) if traceback is None or traceback.tb_next is None else None
+    if rejection is not None:
+        _tell(**rejection)
+
+
+def _on_unwind(code: CodeType, _offset: int, error: BaseException) -> None:
+    if _is_own_file(code.co_filename) and not _is_own(sys._getframe(1).f_back):
+        _tell_escape(error, sys._getframe(1))
+
+
+@_harmless
+def _tell_escape(error: BaseException, frame: FrameType) -> None:
+    number = fields_of(error).get(_NUMBER)
+    task = asyncio.current_task() if asyncio._get_running_loop() else None
+    ends_task = task is not None and getattr(task.get_coro(), "cr_code", None) is frame.f_code
+    if number is not None:
+        _tell("escape", **_function(frame), number=number, endsTask=ends_task)
+
+
+@_harmless
+def _tell_failed_tasks() -> None:
+    """A task that failed while the service was starting has printed nothing if the program still holds it."""
+    for task in [one for one in gc.get_objects() if type(one) is asyncio.Task]:
+        error: Any = task._exception if task._log_traceback else None  # pyright: ignore[reportAttributeAccessIssue]
+        own = [one for one in _steps(error and error.__traceback__) if _is_own(one.tb_frame)]
+        for one in reversed(own):
+            _tell_raise(error, one.tb_frame, one.tb_lineno)
+        if own:
+            _tell("escape", **_function(own[0].tb_frame), number=fields_of(error)[_NUMBER], endsTask=True)
+
+
+def _steps(traceback: TracebackType | None) -> list[TracebackType]:
+    return [] if traceback is None else [traceback, *_steps(traceback.tb_next)]
+
+
+# -- coroutines that nobody awaits -----------------------------------------------------------------------------------
+def _follow_coroutines() -> None:
+    warn = warnings._warn_unawaited_coroutine  # pyright: ignore[reportAttributeAccessIssue]
+
+    def dropped(coroutine: Any) -> None:
+        _tell_coroutine(coroutine, True)
+        warn(coroutine)
+
+    warnings._warn_unawaited_coroutine = dropped  # pyright: ignore[reportAttributeAccessIssue]
+
+
+def _tell_unstarted(values: list[Any]) -> None:
+    for value in values:
+        inner = value.values() if type(value) is dict else value if type(value) is list else [value]
+        for one in itertools.islice(inner, VISITS):
+            if type(one) is CoroutineType and inspect.getcoroutinestate(one) == inspect.CORO_CREATED:
+                _tell_coroutine(one, False)
+
+
+def _tell_coroutine(coroutine: Any, is_dropped: bool) -> None:
+    for file, line, _ in coroutine.cr_origin or ():
+        if _is_own_file(file):
+            _tell("coroutine", file=file, line=line, name=coroutine.__name__, isDropped=is_dropped)
+
+
+# -- requests and statements -----------------------------------------------------------------------------------------
+def _follow_requests() -> None:
+    emit = machine.emit
+
+    def emit_and_tell(kind: str, *given: Any) -> None:
+        if kind == "send":
+            sender = sys._getframe(1)
+            request = _REQUEST_LINE.match(sender.f_locals.get("data", b""))
+            frame = errors.user_frame(sender) if request else None
+            if request and frame is not None:
+                _tell("call", **_place(frame), request=request[1].decode("latin-1"))
+        emit(kind, *given)
+
+    machine.emit = emit_and_tell
+
+
+def _on_call(code: CodeType, offset: int, function: object, first: Any) -> object:
+    """Follows the statements of each SQLite connection that the program uses, and what it adds to a session of SQLAlchemy."""
+    if not _is_own_file(code.co_filename) or _is_worn(id(code), offset, "call"):
+        return monitoring.DISABLE
+    sqlite = sys.modules.get("sqlite3")
+    if sqlite is not None and issubclass(type(first), sqlite.Connection):
+        _follow_statements(sqlite, first)
+    elif type(function) is FunctionType and "/sqlalchemy/" in function.__code__.co_filename:
+        _tell_session(function.__qualname__, sys._getframe(1))
+    return None
+
+
+@_harmless
+def _follow_statements(sqlite: Any, connection: Any) -> None:
+    number = id(connection)
+
+    def traced(statement: str) -> None:
+        frame = errors.user_frame(sys._getframe())
+        verb = statement.split(None, 1)[0].upper()[:20]
+        if not _is_worn(number, verb):
+            _tell("statement", **(_place(frame) if frame else {}), connection=number, verb=verb)
+
+    sqlite.Connection.set_trace_callback(connection, traced)
+
+
+def _tell_session(method: str, frame: FrameType) -> None:
+    if method.removeprefix("Async") in ("Session.add", "Session.add_all", "Session.merge", "Session.delete"):
+        _tell("change", **_place(frame))
+    elif method.endswith((".commit", ".begin")):
+        _tell("commit", isAhead=method.endswith(".begin"))

@@ -1,0 +1,61 @@
+import { MS, SECOND } from '../../../lib/time.ts'
+import { ofKind } from './observations.ts'
+import { found, type Found, type Scene } from './scene.ts'
+import { placeText } from './sources.ts'
+
+const LOOP = /^\s*(while|(async )?for) /
+const NEVER_AWAITED = /^(\S+):(\d+): RuntimeWarning: coroutine '(?:[\w.<>]*\.)?(\w+)' was never awaited/m
+/** A shorter pause of the event loop explains no failure. */
+const NOTICEABLE = 50 * MS
+
+/** [G42] A service that was ended because it never let time pass. */
+export function endlessLoop(scene: Scene): Found | undefined {
+  const { sources } = scene
+  const problem = scene.events('problem').find(({ code }) => code === 'stuck' || code === 'livelock')
+  if (!problem) return undefined
+  const line = sources.at(problem)
+  const loops = line ? [line, ...sources.blocksAround(line)].filter(({ text }) => LOOP.test(text)) : []
+  const loop = loops.find(({ text }) => /^\s*while /.test(text)) ?? loops[0]
+  const service = sources.serviceOf(problem.process)
+  const where = loop ? ` in the loop at ${placeText(loop)}` : line ? ` at ${placeText(line)}` : ''
+  const text = `${service} never finished, and was ended${where}. Does this loop ever end?`
+  return { ...found(text, [loop, line]), mistake: `loop ${service} ${where}` }
+}
+
+/** [G42] A coroutine that was made and never run. One that is still held counts only if an error mentions coroutines. */
+export function forgottenAwait(scene: Scene): Found | undefined {
+  const { sources, observations } = scene
+  const isNamed =
+    ofKind(observations, 'raise').some(({ message }) => message.includes('coroutine')) ||
+    scene.events('stderr').some(({ text }) => text.includes("'coroutine'") || text.includes('<coroutine object'))
+  // Python's own warning names the line that dropped the coroutine, which made it only if it calls the function.
+  const warned = scene.events('stderr').flatMap(({ process, text }) => {
+    const [, file, line, name] = NEVER_AWAITED.exec(text) ?? []
+    const place = { process, file, line: Number(line) }
+    return name && sources.at(place)?.text.includes(`${name}(`) ? [{ ...place, name, isDropped: true }] : []
+  })
+  for (const coroutine of [...ofKind(observations, 'coroutine'), ...warned]) {
+    const line = sources.at(coroutine)
+    // A task that is cancelled before its first step drops its coroutine, too.
+    if (!line || /\b(create_task|ensure_future|gather|wait_for)\(/.test(line.text)) continue
+    if (!isNamed && !(coroutine.isDropped && !/\bfor\b|\.append\(/.test(line.text))) continue
+    const text = `${placeText(line)} calls \`${coroutine.name}()\` without \`await\`. That only makes a coroutine, which never ran.`
+    return { ...found(text, [line]), ...(sources.isNew(line) && { mistake: `await ${placeText(line)}` }) }
+  }
+  return undefined
+}
+
+/** [G42] The longest call that kept a service from doing anything else. */
+export function blockedLoop(scene: Scene): Found | undefined {
+  const [longest] = scene
+    .events('process.blocked')
+    .filter((event) => event.t - event.since >= NOTICEABLE && scene.sources.at(event))
+    .toSorted((a, b) => b.t - b.since - (a.t - a.since))
+  if (!longest) return undefined
+  const line = scene.sources.at(longest)!
+  const service = scene.sources.serviceOf(longest.process)
+  return found(
+    `${placeText(line)} blocked the event loop for ${((longest.t - longest.since) / SECOND).toFixed(2)} s (${longest.what}). Meanwhile ${service} could do nothing else.`,
+    [line],
+  )
+}

@@ -1,0 +1,44 @@
+import type { LabEvent } from '../../../contract/events.ts'
+import { continueTraceback, opensTraceback, type Traceback } from '../../../contract/traceback.ts'
+
+/** A traceback in a log. Of a chain, this is the last one. */
+interface Printed {
+  /** The event with which it began. */
+  event: LabEvent
+  /** "KeyError: 'total'" */
+  exception: string
+  /** Outermost first. */
+  frames: { file: string; line: number }[]
+}
+
+const FRAME = /^[\s|]*File "([^"]+)", line (\d+)/
+/** In a group of exceptions, the line that names one is indented like the frames. */
+const IN_GROUP = /^\s*\| ([\w.]+(:.*)?)$/
+
+export function tracebacksIn(log: readonly LabEvent[]): Printed[] {
+  const all: Printed[] = []
+  const streams = new Map<string, { rest: string; state: Traceback | null; printed?: Printed }>()
+  for (const event of log) {
+    if (event.kind !== 'stdout' && event.kind !== 'stderr') continue
+    const key = `${event.kind} ${event.process}`
+    const stream = streams.get(key) ?? { rest: '', state: null }
+    streams.set(key, stream)
+    const lines = (stream.rest + event.text).split('\n')
+    stream.rest = lines.pop()!
+    for (const line of lines) {
+      const { state, printed } = stream
+      if (opensTraceback(line)) {
+        if (state === 'chain' && printed) all.splice(all.lastIndexOf(printed), 1)
+        all.push((stream.printed = { event, exception: '', frames: [] }))
+        stream.state = 'frames'
+        continue
+      }
+      stream.state = state && continueTraceback(state, line)
+      if (state !== 'frames' || !printed) continue
+      const [, file, number] = FRAME.exec(line) ?? []
+      if (file) printed.frames.push({ file, line: Number(number) })
+      else printed.exception ||= stream.state === 'named' ? line.trim() : (IN_GROUP.exec(line)?.[1] ?? '')
+    }
+  }
+  return all.filter(({ exception }) => exception !== '' && !/^(Base)?ExceptionGroup/.test(exception))
+}

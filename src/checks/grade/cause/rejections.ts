@@ -1,0 +1,91 @@
+import { nearest } from '../../../lib/spelling.ts'
+import { ofKind, type ObservationOf } from './observations.ts'
+import { found, requestText, statusOf, type Call, type Found, type Scene } from './scene.ts'
+import { placeText, type Line } from './sources.ts'
+
+const ROUTES = 8
+
+/** [G43] Why the framework rejected a request, or a handler's result; undefined if it did not. */
+export function rejectionOf(scene: Scene, call: Call): Found | undefined {
+  const observed = scene.observedFor(call)
+  const rejection = ofKind(observed, 'unrouted', 'invalid', 'unfit').at(-1)
+  if (!rejection || statusOf(call) < 400) return undefined
+  if (rejection.kind === 'unrouted') return unrouted(scene, call, rejection)
+  const { sources } = scene
+  const fields = rejection.errors.flatMap((error) => declarations(scene, error.field))
+  if (rejection.kind === 'invalid') {
+    const handler = sources.at(rejection)
+    const where = handler ? `, so the handler at ${placeText(handler)} did not run` : ''
+    const head = handler ? [handler, sources.line(handler.file, handler.line + 1)] : []
+    const isWrong = call === scene.call && !scene.isStatusWanted && fields.length > 0
+    return {
+      ...found(`${requestText(call)} failed validation${where}. ${errorsText(rejection)}`, [...fields, ...head]),
+      ...(isWrong && { mistake: `field ${placeText(fields[0]!)}` }),
+    }
+  }
+  const returned = ofKind(observed, 'return').findLast((one) => isHandler(scene, one))
+  const [line, first] = returned ? [sources.at(returned), sources.at({ ...returned, line: returned.first })] : []
+  const isImplicit = returned?.value === 'None' && line !== undefined && !/^\s*return\b/.test(line.text)
+  const what = isImplicit
+    ? `\`${returned.name}\` ended at ${placeText(line)} without a \`return\`, and \`None\``
+    : line
+      ? `What ${placeText(line)} returned`
+      : `The result of ${requestText(call)}`
+  return {
+    ...found(`${what} does not fit the response model. ${errorsText(rejection)}`, [line, first, ...fields]),
+    // The starter's own handler may be a stub.
+    ...(!(line && /^\s*(pass|\.\.\.|return None)\s*(#|$)/.test(line.text)) && {
+      mistake: `response ${line ? placeText(line) : call.request.to}`,
+    }),
+  }
+}
+
+/** Whether a function has the decorator of a route. */
+export const isHandler = ({ sources }: Scene, one: ObservationOf<'return' | 'escape'>): boolean =>
+  /^\s*@[\w.]+\.(get|post|put|patch|delete|head|route|api_route)\(/.test(
+    sources.at({ ...one, line: one.first })?.text ?? '',
+  )
+
+const errorsText = ({ errors }: ObservationOf<'invalid' | 'unfit'>): string =>
+  errors.map(({ field, message, input }) => `\`${field.join('.')}\`: ${message} (got \`${input}\`).`).join(' ')
+
+/** Where the learner has declared a field or a parameter, if there is only one such line. */
+function declarations({ sources }: Scene, field: string[]): Line[] {
+  const name = field.length > 1 ? field.at(-1)! : ''
+  if (!/^[a-z_]\w*$/i.test(name)) return []
+  const declares = new RegExp(`(^\\s*|[(,]\\s*)${name}: `)
+  const lines = sources.written((text) => declares.test(text)).filter(({ file }) => file.endsWith('.py'))
+  return lines.length === 1 ? lines : []
+}
+
+function unrouted({ sources, isStatusWanted }: Scene, call: Call, rejection: ObservationOf<'unrouted'>): Found {
+  const { process, routes } = rejection
+  const path = call.request.path.split('?')[0]!
+  const steps = path.split('/')
+  // A route's path with this request's values for its parameters.
+  const filled = (pattern: string): string =>
+    pattern
+      .split('/')
+      .map((step, i) => (step.startsWith('{') ? (steps[i] ?? step) : step))
+      .join('/')
+  const paths = routes.map((route) => filled(route.path))
+  const misspelt = routes.filter(({ methods }) => methods.includes(call.request.method)).map((one) => filled(one.path))
+  const near = [paths.includes(path) ? path : null, nearest(path, misspelt)]
+  const closest = routes.filter((_, i) => near.includes(paths[i]!))
+  const names = [...new Set([...closest, ...routes])].map((one) => `\`${one.methods.join(', ')} ${one.path}\``)
+  const more = names.length > ROUTES ? ` and ${names.length - ROUTES} more` : ''
+  const has = names.length === 0 ? 'It has no routes.' : `It has ${names.slice(0, ROUTES).join(', ')}${more}.`
+  const lines = closest.flatMap((route) => sources.at({ process, ...route }) ?? [])
+  // A route that is merely missing is what the lesson is about. So is /v2 beside /v1.
+  const isMisspelt = near[1] !== null && near[1]!.replace(/\d/g, '') !== path.replace(/\d/g, '')
+  const wrong = closest.find((route) => {
+    const line = sources.at({ process, ...route })
+    if (!line || !sources.isNew(line)) return false
+    if (filled(route.path) !== path) return isMisspelt
+    return sources.hadText(line.file, `.${call.request.method.toLowerCase()}("${route.path}"`)
+  })
+  return {
+    ...found(`${sources.serviceOf(process)} has no route for ${requestText(call)}. ${has}`, lines.slice(0, 3)),
+    ...(wrong && !isStatusWanted && { mistake: `route ${wrong.file}:${wrong.line}` }),
+  }
+}

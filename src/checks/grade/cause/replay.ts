@@ -1,0 +1,57 @@
+import type { LabEvent } from '../../../contract/events.ts'
+import type { CheckResult } from '../../../contract/grade.ts'
+import type { FreshWorlds } from '../fresh-worlds.ts'
+import { isOutcome } from '../request-sender.ts'
+import { readObservation, type Observation } from './observations.ts'
+
+/** A longer run is explained from its log alone, so that nobody waits twice for it. */
+const MOST_EVENTS = 8000
+const MOST_OBSERVATIONS = 100_000
+
+export interface Replayed {
+  log: readonly LabEvent[]
+  observations: readonly Observation[]
+}
+
+/**
+ * [G40] Repeats a check's commands in a fresh world whose programs report what they do. The check's own run is never
+ * observed, because observing takes processor time, which some labs turn into virtual time. Returns null if the
+ * requests have other outcomes than they had, because the replay then says nothing about the failure.
+ */
+export async function replay(
+  worlds: FreshWorlds,
+  { seed, at }: Pick<CheckResult, 'seed' | 'at'>,
+  original: readonly LabEvent[],
+): Promise<Replayed | null> {
+  if (original.length > MOST_EVENTS) return null
+  const { world } = await worlds.fresh(seed)
+  if (!world.observe) return null
+  const observations: Observation[] = []
+  let count = 0
+  const isTooLong = (): boolean => count > MOST_OBSERVATIONS || world.log.events.length > 2 * MOST_EVENTS
+  world.observe((observed) => {
+    const one = ++count > MOST_OBSERVATIONS ? null : readObservation(observed)
+    if (one) observations.push(one)
+  })
+  try {
+    for (const event of original.slice(world.log.events.length)) {
+      if (event.kind !== 'command') continue
+      await world.runUntil(event.t, { stop: () => isTooLong() || (world.now >= event.t && world.steps! >= event.step) })
+      world.apply(event.command)
+    }
+    await world.runUntil(at, { stop: isTooLong })
+  } finally {
+    world.observe(undefined)
+  }
+  const log = [...world.log.events]
+  const now = outcomesIn(log)
+  const isSame = [...outcomesIn(original)].every(([request, outcome]) => now.get(request) === outcome)
+  return isSame && !isTooLong() ? { log, observations } : null
+}
+
+const outcomesIn = (log: readonly LabEvent[]): Map<string, number> =>
+  new Map(
+    log.flatMap((event) =>
+      isOutcome(event) && event.request !== undefined ? [[event.request, 'status' in event ? event.status : 0]] : [],
+    ),
+  )

@@ -1,0 +1,60 @@
+import type { Files } from './files.ts'
+import type { CheckRequest, CheckResult, Finding } from './grade.ts'
+
+type Failure = Pick<CheckResult, 'hidden' | 'message' | 'hint' | 'cause'>
+
+/** [G39] The part of a request that asks for causes. `starter`: the files that the learner began with. */
+export const explained = (starter: Readonly<Files>): Pick<CheckRequest, 'explain'> => ({
+  explain: {
+    starter: Object.fromEntries(
+      Object.entries(starter).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+    ),
+  },
+})
+
+/**
+ * [G46] What a reader of a failed check gets, in this order. A mistake leads, and displaces the hint. Of a hidden check,
+ * there is only the hint.
+ */
+export function partsOfFailure({ hidden, message, hint, cause }: Failure): {
+  lead: Finding[]
+  message: string
+  findings: Finding[]
+  hint: string
+} {
+  if (hidden) return { lead: [], message: '', findings: [], hint }
+  const findings = cause?.findings ?? []
+  return cause?.mistake && findings.length > 0
+    ? { lead: findings, message, findings: [], hint: '' }
+    : { lead: [], message, findings, hint }
+}
+
+/** A finding's lines without the indentation that all those of a file share. */
+export function dedented({ code }: Finding): Finding['code'] {
+  const indentOf = (file: string): number =>
+    Math.min(...code.filter((one) => one.file === file).map(({ text }) => Math.max(0, text.search(/\S/))))
+  return code.map((line) => ({ ...line, text: line.text.slice(indentOf(line.file)) }))
+}
+
+function findingLines(finding: Finding): string[] {
+  const places = finding.code.map(({ file, line }) => `${file}:${line}`)
+  const width = Math.max(...places.map(({ length }) => length))
+  return [
+    finding.text,
+    ...dedented(finding).map(({ text }, i) => `  ${places[i]!.padEnd(width)} | ${text}`),
+    ...finding.variables.map(([name, value]) => `  ${name} = ${value}`),
+  ]
+}
+
+/** [G46] A failed check's message with its findings, and the hint if it applies. */
+export function failureText(failure: Failure): { message: string; hint: string } {
+  const { lead, message, findings, hint } = partsOfFailure(failure)
+  const lines = [...lead.flatMap(findingLines), message, ...findings.flatMap(findingLines)]
+  return { message: lines.filter((line) => line !== '').join('\n'), hint }
+}
+
+/** [G46] The same as lines: what the check's card on the page says. */
+export function failureLines(failure: Failure): string[] {
+  const { message, hint } = failureText(failure)
+  return [...(message === '' ? [] : message.split('\n')), ...(hint === '' ? [] : [`Hint: ${hint}`])]
+}

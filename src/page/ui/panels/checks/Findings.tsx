@@ -1,0 +1,46 @@
+import { Fragment } from 'react'
+import { dedented } from '../../../../contract/failure-text.ts'
+import type { Finding } from '../../../../contract/grade.ts'
+import { escapeBidi } from '../../../../lib/escape-bidi.ts'
+import { PlaceLink, TextWithLinks } from '../parts/TextWithLinks.tsx'
+import styles from './Findings.module.css'
+
+/** [U47] What the lab knows about a failure. `isMistake`: it is what has to be corrected. */
+export function Findings({ findings, isMistake = false }: { findings: readonly Finding[]; isMistake?: boolean }) {
+  return findings.map((finding, i) => (
+    <div key={i} className={styles.finding} data-mistake={isMistake || undefined} data-testid="check-finding">
+      <p>
+        <TextWithLinks text={escapeBidi(finding.text)} />
+      </p>
+      {finding.code.length > 0 && <Code finding={finding} />}
+      {finding.variables.length > 0 && (
+        <ul className={styles.variables} aria-label="Variables">
+          {finding.variables.map(([name, value]) => (
+            <li key={name}>
+              <b>{name}</b> = {escapeBidi(value)}
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  ))
+}
+
+/** A line's file is named unless the sentence or the line above has done so. */
+function Code({ finding }: { finding: Finding }) {
+  const lines = dedented(finding)
+  const isNamed = lines.every(({ file }) => file === lines[0]!.file && finding.text.includes(`${file}:`))
+  return (
+    <div className={styles.code}>
+      {lines.map(({ file, line, text }, i) => (
+        <Fragment key={`${file}:${line}`}>
+          {!isNamed && file !== lines[i - 1]?.file && <span className={styles.file}>{file}</span>}
+          <span className={styles.number}>
+            <PlaceLink place={{ path: file, line }}>{line}</PlaceLink>
+          </span>
+          <code>{escapeBidi(text)}</code>
+        </Fragment>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,56 @@
+import fs from 'node:fs'
+import { expect, test, type Page } from './test.ts'
+import { LAPTOP, openFile, openLesson, openPanel, replaceFile, servicesReady, SLOW } from './page.ts'
+
+test.describe.configure({ timeout: 240_000 })
+const LESSON = '01-rest-apis/02-errors'
+const SOLUTION = fs.readFileSync(`lessons/${LESSON}/solution/orders/main.py`, 'utf8')
+const WHOLE = { ratio: 1 }
+
+async function openWith(page: Page, right: string, wrong: string): Promise<void> {
+  await page.setViewportSize(LAPTOP)
+  await openLesson(page, `./#/lesson/${LESSON}`)
+  await openFile(page, 'orders/main.py')
+  await replaceFile(page, SOLUTION.replace(right, wrong))
+}
+
+test('[U47] [U48] a mistake leads one card for all its checks, and the logs open at its frame', async ({ page }) => {
+  await openWith(page, 'left = STOCK[new.item]', 'left = STOCK.get("item")')
+  await page.getByRole('button', { name: 'Check', exact: true }).click()
+  await expect(page.getByText(/of \d+ checks pass/).first()).toBeVisible(SLOW)
+  const card = page.getByTestId('check-result').first()
+  await expect(card).toContainText(/\d checks failed for the same reason/)
+  const finding = card.getByTestId('check-finding')
+  await expect(finding).toContainText("orders raised an exception at orders/main.py:56: TypeError: '>' not supported")
+  await expect(finding.getByRole('list', { name: 'Variables' })).toContainText('left = None')
+  await expect(finding).toBeInViewport(WHOLE)
+  await expect(card.getByText('500 means that the function raised an exception')).toBeHidden()
+  await card.getByText('The lesson’s hint, which may not apply').click()
+  await expect(card.getByText('500 means that the function raised an exception')).toBeVisible()
+
+  await card.getByRole('button', { name: /^Show the moment/ }).click()
+  await page.getByRole('button', { name: 'Open the logs' }).click()
+  const traceback = page.getByTestId('log-entry').filter({ hasText: 'Traceback' })
+  await expect(traceback).toContainText(/\.\.\. \d+ library frames/)
+  await expect(traceback).not.toContainText('starlette')
+  await expect(traceback.getByRole('link', { name: /main\.py", line 56/ })).toBeInViewport(WHOLE)
+  await traceback.getByText(/library frames/).click()
+  await expect(page.getByRole('region', { name: 'The selected entry' })).toContainText('starlette')
+})
+
+test('[U49] a request to a service that crashed on an import shows the error and its line', async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await openLesson(page, `./#/lesson/${LESSON}`)
+  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+  await servicesReady(page, 'orders')
+  await openFile(page, 'orders/main.py')
+  await replaceFile(page, SOLUTION.replace('import BaseModel', 'import Basemodel'))
+  await page.keyboard.press('ControlOrMeta+s')
+  await expect(page.getByRole('button', { name: /^Service orders.*crashed/ })).toBeVisible(SLOW)
+  await openPanel(page, 'Requests')
+  await page.getByRole('button', { name: 'Send', exact: true }).click()
+  const response = page.getByRole('region', { name: 'Response' })
+  await expect(response).toContainText("ImportError: cannot import name 'Basemodel' from 'pydantic'")
+  await expect(response.getByRole('link', { name: /^orders\/main\.py, line \d+$/ })).toBeVisible()
+  await expect(response).not.toContainText('Restart it')
+})

@@ -1,0 +1,191 @@
+import { describe, expect, it, vi } from 'vitest'
+import { failureLines } from '../../../src/contract/failure-text.ts'
+import { grade } from './harness.ts'
+
+// Real interpreters are slow on a busy machine.
+vi.setConfig({ testTimeout: 120_000 })
+
+const service = (name: string, port: number): string =>
+  `  ${name}:\n    build: ./${name}\n    command: uvicorn main:app --host 0.0.0.0 --port ${port}\n    ports: ["${port}:${port}"]\n`
+const HEAD = `import asyncio, sqlite3, time
+import httpx2
+from fastapi import FastAPI, HTTPException
+from pydantic import BaseModel
+app = FastAPI()
+PRICES = {"cup": 12}
+@app.get("/prices/{item}")
+async def price(item: str):
+    return PRICES[item]
+`
+const STARTER = {
+  'compose.yaml': `services:\n${service('orders', 8001)}${service('stock', 8002)}`,
+  'orders/main.py': HEAD,
+  'stock/main.py': HEAD,
+}
+
+/** Checks that each path gets a 201, after `code` was added to the starter from its line 10 on. */
+async function graded(code: string, paths: string[], { explains = true, marker = '' } = {}) {
+  const checks = paths.map(
+    (path, i) => `${marker}
+@pytest.mark.hint("Read the lesson.")
+def test_${i}(lab):
+    r = lab.get("http://orders:8001${path}")
+    lab.sleep(0.1)
+    assert r.status == 201, f"GET ${path} got {r.status}, expected 201"
+`,
+  )
+  const verdict = await grade(
+    { ...STARTER, 'orders/main.py': HEAD + code },
+    { 'checks/test_it.py': `import pytest\n${checks.join('')}` },
+    explains ? { explain: { starter: STARTER } } : {},
+  )
+  expect(verdict.error).toBe('')
+  return { ...verdict, said: verdict.results.map(failureLines) }
+}
+
+const RAISES = `class Cart:
+    def __init__(self): self.items = ["cup"]
+    def __repr__(self): raise SystemExit("repr was called")
+@app.get("/total")
+def total(extra: int = 1):
+    cart = Cart()
+    price = PRICES.get("cups")
+    return price + extra + len(cart.items)
+`
+
+describe('the cause of a failed check', () => {
+  it('[G40] [G41] [G45] [G46] is an exception with its line and variables, and leaves the run as it was', async () => {
+    const paths = ['/total', '/total?extra=2']
+    const [explained, plain] = [await graded(RAISES, paths), await graded(RAISES, paths, { explains: false })]
+    expect(explained.said[0]).toEqual([
+      "orders raised an exception at orders/main.py:17: `TypeError: unsupported operand type(s) for +: 'NoneType' and 'int'`",
+      '  orders/main.py:16 | price = PRICES.get("cups")',
+      '  orders/main.py:17 | return price + extra + len(cart.items)',
+      '  price = None',
+      '  extra = 1',
+      "  cart = Cart(items=['cup'])",
+      'GET /total got 500, expected 201',
+    ])
+    expect(explained.results.map(({ cause }) => cause?.mistake)).toEqual(Array(2).fill('TypeError orders/main.py:17'))
+    expect(explained.results.map(({ cause: _, ...result }) => result)).toEqual(plain.results)
+    expect(explained.logs).toEqual(plain.logs)
+  })
+
+  it('[G39] [G45] leaves the hint if the feature is missing, in the starter and after other edits', async () => {
+    for (const code of ['', 'DISCOUNT = 5\n']) {
+      const { said, results } = await graded(code, ['/prices/tea', '/orders'])
+      expect(said[0]![1]).toBe("orders raised an exception at orders/main.py:9: `KeyError: 'tea'`")
+      expect(said.map((lines) => lines.at(-1))).toEqual(Array(2).fill('Hint: Read the lesson.'))
+      expect(results.map(({ cause }) => cause?.mistake)).toEqual([undefined, undefined])
+    }
+  })
+
+  it('[G47] has no findings for a hidden check', async () => {
+    const { results, said } = await graded(RAISES, ['/total'], { marker: '@pytest.mark.hidden' })
+    expect(results[0]!.cause?.findings).toEqual([])
+    expect(said).toEqual([['Hint: Read the lesson.']])
+  })
+
+  it('[G41] [G42] is a loop, a forgotten await, a blocking call or a task that has failed silently', async () => {
+    const { said, logs } = await graded(
+      `@app.get("/thread")
+def thread():
+    while True:
+        page = []
+@app.get("/loop")
+async def loop():
+    while True:
+        page = []
+@app.get("/await")
+async def forgets():
+    cup = price("cup")
+    other = 1
+    return cup + other
+@app.get("/blocks")
+async def blocks():
+    time.sleep(2)
+TASKS = []
+async def work():
+    print(prise)
+@app.get("/task")
+async def task():
+    TASKS.append(asyncio.create_task(work()))
+`,
+      ['/thread', '/loop', '/await', '/blocks', '/task'],
+    )
+    expect(said[0]![0]).toBe(
+      'orders never finished, and was ended in the loop at orders/main.py:12. Does this loop ever end?',
+    )
+    expect(said[1]![0]).toContain('in the loop at orders/main.py:16.')
+    const advice = [0, 1].map((i) => logs.get(`checks/test_it.py::test_${i}@1`)!.find(({ kind }) => kind === 'problem'))
+    expect(advice).toMatchObject([
+      { message: expect.stringContaining('calling `time.sleep(0)`') },
+      { message: expect.stringContaining('calling `await asyncio.sleep(0)`') },
+    ])
+    expect(said[2]![0]).toMatch(/^orders\/main.py:20 calls `price\(\)` without `await`/)
+    expect(said[3]![1]).toMatch(/^orders\/main.py:25 blocked the event loop for 2/)
+    expect(said[4]![0]).toBe(
+      "orders raised an exception at orders/main.py:28, which ended its task: `NameError: name 'prise' is not defined`",
+    )
+  })
+
+  it('[G43] is a missing route, a failed validation, or the line that made the response', async () => {
+    const { said } = await graded(
+      `LEFT = 5
+@app.get("/order")
+def order(count: int):
+    if count >= LEFT:
+        raise HTTPException(409, "too many")
+@app.get("/typed")
+def typed() -> dict:
+    answer = {}
+`,
+      ['/orders', '/order?cnt=1', '/order?count=5', '/order?count=1', '/typed'],
+    )
+    expect(said[0]![0]).toBe(
+      'orders has no route for `GET /orders`. It has `GET /order`, `GET /prices/{item}`, `GET /typed`.',
+    )
+    expect(said[1]![0]).toContain('so the handler at orders/main.py:11 did not run. `query.count`: Field required')
+    expect(said[2]).toEqual([
+      'GET /order?count=5 got 409, expected 201',
+      'For `GET /order?count=5`, orders/main.py:14 raised `HTTPException`.',
+      '  orders/main.py:10 | LEFT = 5',
+      '  orders/main.py:11 | @app.get("/order")',
+      '  orders/main.py:12 | def order(count: int):',
+      '  orders/main.py:13 |     if count >= LEFT:',
+      '  orders/main.py:14 |         raise HTTPException(409, "too many")',
+      '  count = 5',
+      '  LEFT = 5',
+      'Hint: Read the lesson.',
+    ])
+    expect(said[3]![1]).toBe('For `GET /order?count=1`, `order` ended at orders/main.py:13 without a `return`.')
+    expect(said[4]![0]).toMatch(/^`typed` ended at orders\/main.py:17 without a `return`, and `None` does not fit/)
+  })
+
+  it('[G44] is a wrong port, host or path, or a missing commit', async () => {
+    const { said } = await graded(
+      `@app.get("/port")
+def port(): return httpx2.get("http://stock:8000/prices/cup").json()
+@app.get("/host")
+def host(): return httpx2.get("http://stok:8002/prices/cup").json()
+@app.get("/path")
+def path(): return httpx2.get("http://stock:8002/price/cup").json()
+@app.get("/store")
+def store(commit: bool):
+    db = sqlite3.connect("shop.db")
+    db.execute("CREATE TABLE orders (item)")
+    db.execute("INSERT INTO orders VALUES ('cup')")
+    if commit: db.commit()
+`,
+      ['/port', '/host', '/path', '/store?commit=0', '/store?commit=1'],
+    )
+    expect(said.map(([first]) => first)).toEqual([
+      'orders connected to port 8000 of stock, where nothing listens: stock listens on 8002. The address is at orders/main.py:11.',
+      'orders looked up the host `stok`, which does not exist. Did you mean `stock`? The address is at orders/main.py:13.',
+      'At orders/main.py:15, orders sent `GET /price/cup` to stock, and got 404. stock has no route for `GET /price/cup`. It has `GET /prices/{item}`.',
+      'The INSERT at orders/main.py:20 was never committed, so the database does not have it.',
+      'GET /store?commit=1 got 200, expected 201',
+    ])
+    expect(said[4]!.join()).not.toContain('never committed')
+  })
+})
