@@ -49,6 +49,8 @@ export const worldCommandSchema = z.discriminatedUnion('type', [
    * A line of Python for the console of a running program (SPEC P9). The sender chooses `id`; the answer carries it.
    */
   z.object({ type: z.literal('eval'), process: z.string(), id: z.string(), code: z.string() }),
+  /** [DB6] Replaces the breakpoints, by the paths of the workspace. From then on, `breakpoint()` is one, too. */
+  z.object({ type: z.literal('breakpoints'), places: z.array(z.object({ file: z.string(), line: z.int() })) }),
   /** Publishes a message to a broker. */
   z.object({ type: z.literal('publish'), process: z.string(), message: busMessageSchema }),
   /** Makes a broker's group or durable consumer read again from an offset. */

@@ -151,6 +151,8 @@ export const labEventSchema = z.discriminatedUnion('kind', [
     /** FILE:LINE that another thread reached meanwhile; '' if none ran the project's code. */
     other: z.string(),
   }),
+  /** [DB6] A program has run a line with a breakpoint in this step. `file` is its path in the container. */
+  event('process.breakpoint', { file: z.string(), line: z.number() }),
   /**
    * The result of an `eval` command: what it printed, and its value as Python's prompt shows it. `more`: the code is
    * incomplete.

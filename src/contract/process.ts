@@ -83,6 +83,25 @@ export interface ProcessSpec {
    * What the previous process left on its disk (Process.disk), for a restart of the same machine. Must not be changed.
    */
   disk?: unknown
+  /** Set in a replay for the debugger. The process then has `recorded` outputs. */
+  recorder?: RecorderPlan
+}
+
+/** What python/faultline/debugger/recorder.py records. Paths are those in the container. */
+export interface RecorderPlan {
+  files: string[]
+  /** The time of the process's own clock from which it records. */
+  since: Ns
+  /** The most steps in all, and the most visits to one line in one step of the process. */
+  steps: number
+  rounds: number
+  /** Evaluates an expression at one step, or whenever a line runs. No variables are recorded then. */
+  probe?: { expression: string } & ({ step: number } | SourceLine)
+}
+
+export interface SourceLine {
+  file: string
+  line: number
 }
 
 /** Where a volume is mounted: a folder, or with `file` a single file. */
@@ -123,6 +142,8 @@ export type ProcessInput =
   | { kind: 'limit'; memory: number | null; disk: number | null; container?: number }
   /** [F35] From now on, switch threads by this plan; null: only where they block. */
   | { kind: 'switches'; plan: SwitchPlan | null }
+  /** [DB6] From now on, report these lines and every `breakpoint()`. */
+  | { kind: 'breakpoints'; places: SourceLine[] }
   /**
    * A file of one of the process's volumes: sent before the start, and whenever another process has written it. null:
    * removed.
@@ -172,6 +193,9 @@ export type ProcessOutput =
   | { kind: 'switched'; file: string; line: number; visit: number; other: string }
   /** [G40] Something that the program's own code did, as JSON. It is not logged. */
   | { kind: 'observed'; text: string; work?: Work }
+  | { kind: 'breakpoint'; file: string; line: number }
+  /** A note of the recorder, as JSON. No kernel ever receives one. */
+  | { kind: 'recorded'; interpreter: number; note: string; work?: Work }
   /** A health check has ended. `lacks`: what a lab could not do for it, so that its code means nothing. */
   | { kind: 'checked'; code: number; output: string; lacks?: string }
   /** The result of a line in the console. */

@@ -26,6 +26,16 @@ import {
 } from './point-of-no-return.ts'
 import { swarmNewsSchema, swarmRequestSchema, type SwarmNews, type SwarmRequest } from './swarm.ts'
 import type { OutsideWorld } from './world.ts'
+import {
+  probedSchema,
+  probeSchema,
+  recordingSchema,
+  recordRequestSchema,
+  type Probe,
+  type Probed,
+  type Recording,
+  type RecordRequest,
+} from './recording.ts'
 
 const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array)
 
@@ -58,6 +68,13 @@ export interface SandboxRuntime {
    * Missing if the runtime cannot do this.
    */
   swarm?(request: SwarmRequest, listener: SwarmListener, world?: OutsideWorld): Promise<void>
+  /**
+   * Replays a run, and returns the lines that it executed (SPEC DB1). Resolves to null if it was cancelled. This and
+   * `probe` are missing if the runtime cannot do this.
+   */
+  record?(request: RecordRequest, signal: AbortSignal, world?: OutsideWorld): Promise<Recording | null>
+  /** Evaluates an expression in another replay of the same recording (SPEC DB5). */
+  probe?(request: RecordRequest, probe: Probe, world?: OutsideWorld): Promise<Probed>
   exec(request: ExecRequest, onOutput: (stream: 'stdout' | 'stderr', text: string) => void): Promise<ExecResult>
   dispose(): void
 }
@@ -279,7 +296,14 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('next'), runId: z.string(), place: z.nullable(z.int()) }),
   z.extend(bisectRequestSchema, { type: z.literal('bisect'), runId: z.string(), hasWorld: z.boolean() }),
   z.extend(swarmRequestSchema, { type: z.literal('swarm'), runId: z.string(), hasWorld: z.boolean() }),
-  /** Cancels a `bisect` or a `swarm`. */
+  /** The answer is `probed` if there is a probe, and `recorded` otherwise. */
+  z.extend(recordRequestSchema, {
+    type: z.literal('record'),
+    runId: z.string(),
+    hasWorld: z.boolean(),
+    probe: z.optional(probeSchema),
+  }),
+  /** Cancels a `bisect`, a `swarm` or a `record`. */
   z.object({ type: z.literal('cancel'), runId: z.string() }),
   z.object({
     type: z.literal('exec'),
@@ -365,6 +389,8 @@ export const engineMessageSchema = z.discriminatedUnion('type', [
   }),
   z.object({ type: z.literal('tried'), runId: z.string(), runs: z.int() }),
   z.object({ type: z.literal('bisected'), runId: z.string(), found: z.nullable(pointOfNoReturnSchema) }),
+  z.object({ type: z.literal('recorded'), runId: z.string(), recording: z.nullable(recordingSchema) }),
+  z.object({ type: z.literal('probed'), runId: z.string(), probed: probedSchema }),
   /** The answers to `swarm`: its news, and then its end. */
   z.object({ type: z.literal('swarming'), runId: z.string(), news: swarmNewsSchema }),
   z.object({ type: z.literal('swarmed'), runId: z.string() }),

@@ -298,7 +298,7 @@ function gradedCheck(
   }
 }
 
-async function requestOf({ lesson, seeds }: GradedLesson, files: Files): Promise<CheckRequest> {
+export async function requestOf({ lesson, seeds }: GradedLesson, files: Files): Promise<CheckRequest> {
   const project = projectIn('The submission', gradedFiles(lesson, files).files)
   const learners = gradedLab(lesson, project.lab, readLab(files).lab)
   // Uses only the packages of the lesson's own solution, so that no submission can make the grader fetch and run

@@ -13,6 +13,7 @@ import { give } from './inbox.ts'
 import { emit, processAt, serviceFor, type Kernel } from './kernel.ts'
 import { crash, restart, stop } from './lifecycle.ts'
 import { onEdit } from './volumes.ts'
+import { setBreakpoints } from './breakpoints.ts'
 
 /** Applies a command between two steps, and records it for the replay (SPEC L1). */
 export function applyCommand(k: Kernel, command: WorldCommand): void {
@@ -46,6 +47,9 @@ export function applyCommand(k: Kernel, command: WorldCommand): void {
       return
     case 'eval':
       console(k, command)
+      return
+    case 'breakpoints':
+      setBreakpoints(k, command.places)
       return
     case 'publish':
       for (const p of brokers(k, command.process)) give(k, p, { kind: 'publish', message: command.message })

@@ -134,6 +134,8 @@ function input(input: ProcessInput): string {
       return 'gets new resource limits'
     case 'observe':
       return 'is observed'
+    case 'breakpoints':
+      return 'gets new breakpoints'
     case 'switches':
       return input.plan ? 'starts to switch threads' : 'no longer switches threads'
     case 'publish':

@@ -22,6 +22,7 @@ import type { ProcessState, State } from './state.ts'
 import type { EventOf } from '../contract/events.ts'
 import { giveSwitchPlan } from './faults/thread-switches.ts'
 import { rethrowMachineFailure } from '../contract/machine-failure.ts'
+import { giveBreakpoints } from './breakpoints.ts'
 
 /** Compose's grace period between SIGTERM and SIGKILL. */
 const STOP_GRACE = 10_000
@@ -170,6 +171,7 @@ function begin(k: Kernel, p: number): void {
   if (!k.handles[p]) return
   giveLimits(k, p)
   giveSwitchPlan(k, p)
+  giveBreakpoints(k, p)
   giveVolumes(k, p)
   give(k, p, { kind: 'start' })
   giveBrokerFaults(k, p)

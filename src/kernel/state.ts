@@ -67,6 +67,8 @@ export interface State {
   samples: { process: string; text: string }[]
   /** News of round trips to databases, for the log's next event. */
   trips: TripNote[]
+  /** [DB6] By the paths of the workspace. Absent until somebody sets them. */
+  breakpoints?: { file: string; line: number }[]
   cluster?: ClusterState
 }
 

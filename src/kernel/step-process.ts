@@ -201,6 +201,11 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
     case 'switched':
       onSwitched(k, process, output)
       return
+    case 'breakpoint':
+      emit(k, 'process.breakpoint', process.name, { file: output.file, line: output.line })
+      return
+    case 'recorded':
+      return
     case 'eval': {
       const { id, outcome, text } = output
       emit(k, 'eval', process.name, { id, outcome, text })

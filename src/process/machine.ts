@@ -22,6 +22,7 @@ export interface EntryPoints {
   on_eval: PyCallable
   on_switches: PyCallable
   on_observe: PyCallable
+  on_breakpoints: PyCallable
   begin: PyCallable
   next_segment: PyCallable
   run: PyCallable

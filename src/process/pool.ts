@@ -34,6 +34,7 @@ const ENTRY_NAMES = [
   'on_eval',
   'on_switches',
   'on_observe',
+  'on_breakpoints',
   'begin',
   'next_segment',
   'run',

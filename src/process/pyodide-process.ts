@@ -103,8 +103,12 @@ const LAST_WORDS = 300_000
 /** How many steps lie between two runs of Python's garbage collector (SPEC T5). */
 const COLLECT_EVERY = 500
 
+let lastNumber = 0
+
 /** Runs one Python program on a machine of the pool, behind the process port. */
 export class PyodideProcess implements Process {
+  /** Tells apart the interpreters of one container in a recording. */
+  private readonly number = ++lastNumber
   private readonly machine: Machine
   private readonly pool: MachinePool
   private readonly platform: Platform
@@ -203,6 +207,7 @@ export class PyodideProcess implements Process {
       ...(spec.pins ? { pins: spec.pins } : {}),
       ...(spec.stdin ? { stdin: spec.stdin } : {}),
       ...(options.processes ? { forks: true } : {}),
+      ...(spec.recorder ? { recorder: JSON.stringify(spec.recorder) } : {}),
     }) as number
     this.chance = new Chance(this.entropy, instance.module.HEAPU8, generator)
     this.workReader = new WorkReader(instance.module, machine.entry.work_address() as number)
@@ -495,6 +500,9 @@ export class PyodideProcess implements Process {
       case 'observe':
         entry.on_observe()
         break
+      case 'breakpoints':
+        entry.on_breakpoints(JSON.stringify(input.places))
+        break
       case 'eval':
         entry.on_eval(input.id, input.code)
         break
@@ -532,6 +540,10 @@ export class PyodideProcess implements Process {
     }
     if (kind === 'chance') {
       this.chance.isUsed = true
+      return
+    }
+    if (kind === 'recorded') {
+      this.outputs.push(this.belong({ kind, interpreter: this.number, note: String(payload) }))
       return
     }
     const output: ProcessOutput =

@@ -37,6 +37,8 @@ export function toOutput(kind: string, number: number, payload: unknown): Proces
       const [visit, file, other] = (payload as string).split('\n')
       return { kind, file: file!, line: number, visit: Number(visit), other: other! }
     }
+    case 'breakpoint':
+      return { kind, file: payload as string, line: number }
     case 'eval': {
       const [id, outcome, ...text] = (payload as string).split('\n')
       return { kind, id: id!, outcome: outcome as EvalOutcome, text: text.join('\n') }

@@ -156,6 +156,7 @@ function take<S>(
     case 'limit':
     case 'switches':
     case 'observe':
+    case 'breakpoints':
   }
 }
 

@@ -19,6 +19,7 @@ const LAYERS = [
   'patches',
   'functions',
   'observer',
+  'debugger',
   'program',
 ]
 /** Modules that connect the layers. No layer may import them. */

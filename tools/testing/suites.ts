@@ -56,6 +56,8 @@ const walks = (part: string): Suite => ({
 export const SUITES: Suite[] = [
   { name: 'solutions', files: ['tests/lessons/solutions.test.ts'], batches: foldersIn('lessons'), isCore: true },
   ...foldersIn('lessons').map(lessons),
+  { name: 'debugger', files: ['tests/debugger/*.test.ts'] },
+  { name: 'recordings', files: ['tests/lessons/recordings.test.ts'], batches: foldersIn('lessons') },
   {
     name: 'reordered',
     files: ['tests/lessons/reordered.test.ts'],
@@ -104,6 +106,7 @@ export const SUITES: Suite[] = [
     ),
   },
   { name: 'browser-basics', files: ['tests/browser/page-keep.spec.ts', 'tests/browser/page-keys.spec.ts'] },
+  { name: 'browser-debugger', files: ['tests/browser/page-debugger.spec.ts'] },
   { name: 'browser-check', files: ['tests/browser/page-check.spec.ts'] },
   { name: 'released', files: ['tests/surface/released-school.test.ts'], isCore: true },
   { name: 'browser-released', files: ['tests/browser/released.spec.ts'], isCore: true },

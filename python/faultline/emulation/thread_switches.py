@@ -201,15 +201,15 @@ def _watch(code: CodeType, events: int) -> None:
 
 def _watch_project(code: CodeType) -> None:
     if id(code) not in _watched and is_own_file(code.co_filename):
-        for one in _nested(code):
+        for one in nested_code(code):
             _watch(one, PROJECT_EVENTS)
 
 
-def _nested(code: CodeType) -> Iterator[CodeType]:
+def nested_code(code: CodeType) -> Iterator[CodeType]:
     yield code
     for constant in code.co_consts:
         if isinstance(constant, CodeType):
-            yield from _nested(constant)
+            yield from nested_code(constant)
 
 
 def _report_unknown(places: list[dict[str, Any]]) -> None:

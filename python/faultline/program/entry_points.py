@@ -66,8 +66,16 @@ def attach(emit, host, spec):
     linux.write_files()
     generator = chance.seed()
     sys.excepthook = sys.__excepthook__
+    sys.breakpointhook = _ignore_breakpoint
     signals.on_interrupt(_interrupted)
+    if 'recorder' in values:
+        from ..debugger import recorder
+        recorder.start(values['recorder'])
     return generator
+
+
+def _ignore_breakpoint(*_arguments: object, **_options: object) -> None:
+    """`breakpoint()` does nothing until somebody who watches the lab sets breakpoints (SPEC DB6)."""
 
 
 def _open_streams():
@@ -178,6 +186,11 @@ def on_switches(plan: str) -> None:
 def on_observe() -> None:
     from ..observer import observe
     observe.begin_step()
+
+
+def on_breakpoints(places: str) -> None:
+    from ..debugger import breakpoints
+    breakpoints.configure(places)
 
 
 def collect():

@@ -37,6 +37,8 @@ export function actionText(command: WorldCommand): string {
       return `You ran Python in ${command.process}.`
     case 'query':
       return /^\s*select\b/i.test(command.sql) ? '' : `You sent a statement to ${command.process}.`
+    case 'breakpoints':
+      return ''
     case 'publish':
       return `You published a message to ${command.process}.`
     case 'replay':

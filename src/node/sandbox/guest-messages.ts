@@ -47,6 +47,8 @@ const FIELDS: Record<Exclude<ProcessOutput['kind'], OfServers>, Record<string, K
   observed: { text: 'string' },
   problem: { code: 'string', message: 'string' },
   blocked: { since: 'number', what: 'string' },
+  recorded: { interpreter: 'number', note: 'string' },
+  breakpoint: { file: 'string', line: 'number' },
   switched: { file: 'string', line: 'number', visit: 'number', other: 'string' },
   model: {},
   eval: { id: 'string', outcome: 'string', text: 'string' },

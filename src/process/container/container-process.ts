@@ -18,6 +18,7 @@ import { Program, type ProgramCheckpoint } from './program.ts'
 import { Session, type SessionState } from './session.ts'
 import { isNetworkOutput, SocketTable, type SocketTableState } from './socket-table.ts'
 import { limitationText } from '../../shell/system/errors.ts'
+import { isSetting, type Setting } from '../settings.ts'
 
 /** The names of the sessions: the service's own command, and the health check that is running. */
 const [MAIN, CHECK] = ['main', 'check']
@@ -30,7 +31,7 @@ interface OwnState {
   /** How many programs and checks have started. */
   started: number
   /** The latest of these inputs, which each new program gets before it starts. */
-  settings: Partial<Record<'limit' | 'switches' | 'observe', ProcessInput>>
+  settings: Partial<Record<Setting['kind'], ProcessInput>>
   /** The end of the last program, which explains the container's end if the codes are the same. */
   lastExit: Exit | null
   /** `lacks`: what a lab could not do for it. */
@@ -110,7 +111,7 @@ export class ContainerProcess implements Process {
       this.#endCheck()
       this.#own.check = { deadline: this.#now + input.timeout, output: '' }
       this.#open(CHECK, input.argv)
-    } else if (input.kind === 'limit' || input.kind === 'switches' || input.kind === 'observe') {
+    } else if (isSetting(input)) {
       this.#own.settings = { ...this.#own.settings, [input.kind]: input }
       for (const program of this.#programs) program.give(input)
     } else if (input.kind === 'eval') {

@@ -3,6 +3,7 @@ import type { Ns } from '../../lib/time.ts'
 import type { PyodideProcess } from '../pyodide-process.ts'
 import { notify, ProcessTable, SIGKILL, systemCalls, type Member } from './process-table.ts'
 import type { SystemCalls } from './system-calls.ts'
+import { isSetting } from '../settings.ts'
 
 /** Whether a program has a package whose workers fork: Celery's billiard, or RQ. */
 export const mayFork = ({ packages = {} }: ProcessSpec): boolean =>
@@ -47,7 +48,7 @@ export class ProcessTree implements Process {
     if (table.isUsed) {
       for (const input of inputs) {
         const receivers =
-          input.kind === 'limit' || input.kind === 'switches' || input.kind === 'observe'
+          isSetting(input)
             ? table.members
             : table.sockets.receiversOf(input)
         for (const member of receivers) member.inputs.push(input)

@@ -6,6 +6,7 @@ import type { OpenChannel } from './channel.ts'
 import { EnginePool } from './engine-pool.ts'
 import { ParallelChecks } from './parallel-checks.ts'
 import { startRemoteRun, type RunOptions } from './remote-run.ts'
+import type { Probed, Recording } from '../../contract/recording.ts'
 
 interface RemoteOptions extends RunOptions {
   /**
@@ -57,6 +58,29 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
           else if (message.type === 'swarmed') finish()
         },
         { world, signal },
+      )
+    },
+
+    async record(request, signal, world) {
+      const engine = await engineForSearch()
+      if (signal.aborted) return null
+      return engine.call<Recording | null>(
+        { type: 'record', runId: `record-${++lastId.search}`, ...request, hasWorld: world !== undefined },
+        (message, finish) => {
+          if (message.type === 'recorded') finish(message.recording)
+        },
+        { world, signal },
+      )
+    },
+
+    async probe(request, probe, world) {
+      const engine = await engineForSearch()
+      return engine.call<Probed>(
+        { type: 'record', runId: `record-${++lastId.search}`, ...request, probe, hasWorld: world !== undefined },
+        (message, finish) => {
+          if (message.type === 'probed') finish(message.probed)
+        },
+        { world },
       )
     },
 

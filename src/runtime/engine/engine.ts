@@ -26,6 +26,9 @@ import { cachedOutsideWorld } from './cached-outside-world.ts'
 import { searchesOf } from './searches.ts'
 import { runSwarm } from './run-swarm.ts'
 import { tellStarting } from './start-progress.ts'
+import { RecordedRun } from './debug/recorded-run.ts'
+import type { ReplayDeps } from './debug/replay-process.ts'
+import type { CreateWorld } from './debug/tape.ts'
 
 const EXEC_LIMITS = { memory: 2048 * 1024 * 1024, ticks: Number.MAX_SAFE_INTEGER, output: 1_000_000_000 }
 /**
@@ -55,6 +58,8 @@ export class Engine {
   readonly #judges: Judges
   readonly #controlPlane: LazyControlPlane
   #run: LiveRun | null = null
+  /** The latest recording, which the debugger may probe. */
+  #recorded: RecordedRun | null = null
   #runDone: Promise<void> = Promise.resolve()
   /** Judges that wait for their next check, by run id. */
   readonly #nexts = new Map<string, (place: number | null) => void>()
@@ -158,6 +163,9 @@ export class Engine {
         break
       case 'swarm':
         this.#guard(message.runId, () => this.#swarm(message))
+        break
+      case 'record':
+        this.#guard(message.runId, () => this.#record(message))
         break
       case 'cancel':
         this.#cancelled.add(message.runId)
@@ -343,6 +351,25 @@ export class Engine {
       },
     ).finally(() => this.#cancelled.delete(runId))
     this.#host.post({ type: 'swarmed', runId })
+  }
+
+  async #record(message: Extract<HostMessage, { type: 'record' }>): Promise<void> {
+    const { runId, run, probe, hasWorld } = message
+    await this.#pool.rest
+    await this.#controlPlane.prepare(run.lab)
+    const outside = hasWorld ? this.#outsideOf(runId) : undefined
+    const deps: ReplayDeps = {
+      factory: (limits) => createProcessFactory(this.#pool, this.#platform, { limits }),
+      turn: async () => (this.#platform.realNow() - this.#turnedAt > CHECK_SLICE ? this.#turn() : undefined),
+      isCancelled: () => this.#cancelled.has(runId),
+    }
+    const createWorld: CreateWorld = (onEvents, wrap) =>
+      this.#patient(this.#checkedWorld(runId, run, null, onEvents, outside, wrap))
+    const recorded = this.#recorded?.isOf(message) ? this.#recorded : await RecordedRun.make(message, createWorld, deps)
+    this.#recorded = recorded
+    this.#cancelled.delete(runId)
+    if (probe && recorded) this.#host.post({ type: 'probed', runId, probed: await recorded.probe(probe, deps) })
+    else this.#host.post({ type: 'recorded', runId, recording: recorded?.recording ?? null })
   }
 
   /** The dependencies of every judge. */

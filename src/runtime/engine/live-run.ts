@@ -104,8 +104,7 @@ export class LiveRun {
       if (event.kind === 'command') this.#isUrgent = true
       if (event.kind === 'command' || event.kind === 'process.ready') this.#awaitedUntil = realNow() + AWAITED
       if (!isWire(event)) this.#lastTelling = event.seq
-      if (this.#stop !== null && !this.isReturning && this.#pace.mode !== 'paused' && meets(event, this.#stop))
-        this.#stoppedAt ??= event.seq
+      if (this.#stopsAt(event)) this.#stoppedAt ??= event.seq
     })
     const mostBytes = request.lab.cluster && CLUSTER_CHECKPOINT_BYTES
     this.#timeTravel = returns ? new TimeTravel(this.#world, realNow, mostBytes) : null
@@ -117,6 +116,14 @@ export class LiveRun {
       }
       host.post(message)
     })
+  }
+
+  #stopsAt(event: LabEvent): boolean {
+    const { mode } = this.#pace
+    if (this.isReturning || mode === 'paused') return false
+    // A replay or an experiment runs to its end, whichever breakpoints were set on the way.
+    if (event.kind === 'process.breakpoint' && (mode === 'paced' || mode === 'max')) return true
+    return this.#stop !== null && meets(event, this.#stop)
   }
 
   /** Whether the run is replaying events that have already happened. */

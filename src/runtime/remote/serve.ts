@@ -234,6 +234,8 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
         return check(message.runId, message.request, message.hasWorld)
       case 'bisect':
         return bisect(message)
+      case 'record':
+        return failed(message.runId)(new Error('a host does not record runs: the page does that itself'))
       case 'swarm':
         return swarm(message)
       case 'cancel':

@@ -153,6 +153,8 @@ function commandText(command: WorldCommand): string {
       return `delay connection ${command.conn} by ${command.ns / 1e6} ms`
     case 'eval':
       return `evaluate ${firstLine(command.code)} in ${command.process}`
+    case 'breakpoints':
+      return 'set the breakpoints'
     case 'publish':
       return `publish to ${command.message.channel} on ${command.process}`
     case 'replay':
@@ -222,6 +224,8 @@ function wordsOf(event: LabEvent): string {
       return event.outcome === 'more' ? 'the code continues' : firstLine(event.text) || 'done'
     case 'process.blocked':
       return `${KIND_PREFIXES[event.kind]}for ${durationText(event.t - event.since)} by ${event.what}${event.file ? ` (${event.file}${event.line ? `:${event.line}` : ''})` : ''}`
+    case 'process.breakpoint':
+      return `reached a breakpoint at ${event.file}:${event.line}`
     case 'thread.switch':
       return `a thread was interrupted at ${event.file}:${event.line}${event.other && `, while another ran ${event.other}`}`
     case 'net.listen':

@@ -58,6 +58,7 @@ export function front(
           i.kind === 'fault_over' ||
           i.kind === 'switches' ||
           i.kind === 'observe' ||
+          i.kind === 'breakpoints' ||
           i.kind === 'environment_gone'
         )
           continue

@@ -1,0 +1,1 @@
+"""What the debugger needs inside a process. Nothing here is imported until somebody debugs."""

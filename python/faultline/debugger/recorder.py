@@ -1,0 +1,223 @@
+"""Records the lines that the project's files run, with their variables (SPEC DB1).
+
+It runs only in a replay of one process, whose results are discarded. Each note is an output of the process, so it keeps
+its place among what the program sends. src/runtime/engine/debug/notes.ts reads the notes.
+"""
+
+import collections
+import contextvars
+import inspect
+import itertools
+import json
+import sys
+from types import CodeType, FrameType, FunctionType, MethodType
+from typing import Any
+
+from ..core import strands
+from ..core.machine import machine
+from .values import Value, describe, is_data, shortened
+
+# Python reserves this tool for coverage. breakpoints.py has the debugger's.
+TOOL = 1
+EVENTS = sys.monitoring.events
+OWN_EVENTS = EVENTS.LINE | EVENTS.CALL | EVENTS.PY_RETURN | EVENTS.PY_YIELD
+# Code that Python makes by itself, or that would interrupt its line for each item.
+UNRECORDED = ("<genexpr>", "__annotate__")
+# Exceptions with which Python itself ends iterations and generators.
+ROUTINE = (StopIteration, StopAsyncIteration, GeneratorExit)
+
+BROKER_CLIENTS = frozenset(
+    "aiokafka confluent_kafka cimpl kafka aio_pika pika kombu celery rq redis nats faststream botocore".split()
+)
+PUBLISHERS = frozenset(
+    "send send_and_wait send_batch produce publish basic_publish request xadd lpush rpush delay apply_async "
+    "send_task enqueue".split()
+)
+
+# The step that is running. A task inherits it from the step that has created the task.
+_running: contextvars.ContextVar[int] = contextvars.ContextVar("step", default=-1)
+
+
+class Call:
+    """A run of a function. A generator has a new one after each value that it yields."""
+
+    def __init__(self, ident: int, outer: int) -> None:
+        self.ident = ident
+        self.outer = outer
+        self.step = outer
+        self.variables: dict[str, Value] = {}
+
+
+class Recorder:
+    def __init__(self, plan: dict[str, Any]) -> None:
+        self._files = frozenset(plan["files"])
+        self._since: int = plan["since"]
+        self._left: int = plan["steps"]
+        self._rounds: int = plan["rounds"]
+        self._probe: dict[str, Any] | None = plan.get("probe")
+        self._emit = machine.emit
+        self._idents = itertools.count()
+        self._calls: dict[int, Call] = {}
+        self._visits: collections.Counter[tuple[int, int]] = collections.Counter()
+        self._hot: list[CodeType] = []
+
+    def start(self) -> None:
+        """Must precede the program: setting global events walks all frames, and those of parked stacks are elsewhere."""
+        sys.monitoring.use_tool_id(TOOL, "faultline recorder")
+        for event, callback in {
+            EVENTS.PY_START: self._on_start,
+            EVENTS.PY_YIELD: self._on_yield,
+            EVENTS.PY_RETURN: self._on_return,
+            EVENTS.PY_UNWIND: self._on_unwind,
+            EVENTS.RAISE: self._on_raise,
+            EVENTS.LINE: self._on_line,
+            EVENTS.CALL: self._on_call,
+        }.items():
+            sys.monitoring.register_callback(TOOL, event, callback)
+        sys.monitoring.set_events(TOOL, EVENTS.PY_START | EVENTS.PY_UNWIND | EVENTS.RAISE)
+        machine.emit = self._on_output
+
+    def _note(self, *note: object) -> None:
+        self._emit("recorded", 0, json.dumps(note))
+
+    def _on_output(self, kind: str, number: int, *rest: object) -> None:
+        if kind == "send" and self._is_on():
+            self._note("sends", _running.get())
+        self._emit(kind, number, *rest)
+
+    def _is_on(self) -> bool:
+        return self._left > 0 and machine.now >= self._since
+
+    def _is_own(self, code: CodeType) -> bool:
+        return code.co_filename in self._files and code.co_name not in UNRECORDED
+
+    def _on_start(self, code: CodeType, _offset: int) -> object:
+        if code is strands.begin.__code__:
+            return self._watch_again()
+        if not self._is_own(code):
+            return sys.monitoring.DISABLE
+        sys.monitoring.set_local_events(TOOL, code, OWN_EVENTS)
+        self._calls.pop(id(sys._getframe(1)), None)
+        return None
+
+    def _is_hot(self, code: CodeType, line: int) -> bool:
+        """Counts a visit. A loop with very many rounds runs at full speed until the process has finished its step."""
+        visits = self._visits[id(code), line] = self._visits[id(code), line] + 1
+        if visits > self._rounds and code not in self._hot:
+            self._hot.append(code)
+        return visits > self._rounds
+
+    def _watch_again(self) -> None:
+        self._visits.clear()
+        while self._hot:
+            code = self._hot.pop()
+            sys.monitoring.set_local_events(TOOL, code, 0)
+            sys.monitoring.set_local_events(TOOL, code, OWN_EVENTS)
+
+    def _on_yield(self, code: CodeType, _offset: int, value: object) -> None:
+        """An `await` yields too, but its call goes on: the task keeps its step meanwhile."""
+        if code.co_flags & inspect.CO_GENERATOR or type(value).__name__ == "async_generator_wrapped_value":
+            self._leave(sys._getframe(1))
+
+    def _on_return(self, code: CodeType, _offset: int, value: object) -> None:
+        frame = sys._getframe(1)
+        if id(frame) in self._calls and code.co_flags & inspect.CO_OPTIMIZED:
+            self._step(frame, frame.f_lineno, "return", value)
+        self._leave(frame)
+
+    def _on_unwind(self, code: CodeType, _offset: int, _error: BaseException) -> None:
+        if self._is_own(code):
+            self._leave(sys._getframe(1))
+
+    def _leave(self, frame: FrameType) -> None:
+        if call := self._calls.pop(id(frame), None):
+            _running.set(call.outer)
+
+    def _on_raise(self, code: CodeType, _offset: int, error: BaseException) -> None:
+        if self._is_own(code) and not issubclass(type(error), ROUTINE):
+            frame = sys._getframe(1)
+            self._step(frame, frame.f_lineno, "raise", error)
+
+    def _on_line(self, code: CodeType, line: int) -> object:
+        is_hot = self._is_hot(code, line)
+        self._step(sys._getframe(1), line, "skip" if is_hot else "line")
+        return sys.monitoring.DISABLE if is_hot else None
+
+    def _on_call(self, _code: CodeType, _offset: int, called: Any, first: object) -> object:
+        """Marks lines whose messages or gRPC calls a library's own task will send."""
+        if type(called) is MethodType:
+            called, first = called.__func__, called.__self__
+        is_function = type(called) is FunctionType
+        owner = type(first if is_function else called)
+        packages = {one.__module__.partition(".")[0] for one in owner.__mro__}
+        if not is_function and "grpc" in packages and owner.__name__.endswith("MultiCallable"):
+            kind = "grpc"
+        elif is_function and called.__name__ in PUBLISHERS and packages & BROKER_CLIENTS:
+            kind = "message"
+        else:
+            return sys.monitoring.DISABLE
+        if self._is_on():
+            self._note("hands", _running.get(), kind)
+        return None
+
+    def _step(self, frame: FrameType, line: int, kind: str, result: object = None) -> None:
+        if not self._is_on():
+            return
+        call = self._calls.get(id(frame)) or self._enter(frame)
+        call.step = next(self._idents)
+        _running.set(call.step)
+        self._left -= 1
+        if self._probe is not None:
+            self._note("step", call.step, call.ident, line, kind, {}, None)
+            self._evaluate(frame, line, kind, call.step, self._probe)
+            return
+        before, call.variables = call.variables, variables_of(frame)
+        changes: dict[str, str | None] = dict.fromkeys(before.keys() - call.variables.keys())
+        changes |= {name: json.dumps(value) for name, value in call.variables.items() if before.get(name) != value}
+        outcome = json.dumps(described(result)) if kind in ("return", "raise") else None
+        self._note("step", call.step, call.ident, line, kind, changes, outcome)
+
+    def _enter(self, frame: FrameType) -> Call:
+        call = self._calls[id(frame)] = Call(next(self._idents), _running.get())
+        self._note("call", call.ident, call.outer, frame.f_code.co_filename, frame.f_code.co_qualname)
+        return call
+
+    def _evaluate(self, frame: FrameType, line: int, kind: str, step: int, probe: dict[str, Any]) -> None:
+        if "step" in probe:
+            is_here = probe["step"] == step
+        else:
+            is_here = kind == "line" and line == probe["line"] and frame.f_code.co_filename == probe["file"]
+        if not is_here:
+            return
+        try:
+            result = eval(probe["expression"].strip(), {**frame.f_globals, **frame.f_locals})
+            value: Value = {**described(result), "text": shortened(repr(result))}
+        except BaseException as error:
+            self._note("value", step, json.dumps({"text": shortened(f"{type(error).__name__}: {error}")}), True)
+        else:
+            self._note("value", step, json.dumps(value), False)
+
+
+def described(value: object) -> Value:
+    try:
+        return describe(value)
+    except Exception:
+        # The recorder must never raise into the program, as it would for an object that is still being built.
+        return {"text": f"<{type(value).__name__}>"}
+
+
+def variables_of(frame: FrameType) -> dict[str, Value]:
+    """The locals of a function, and the globals with data that it names. The name of a global starts with a dot."""
+    code, names = frame.f_code, frame.f_globals
+    if not code.co_flags & inspect.CO_OPTIMIZED:
+        own = dict(frame.f_locals).items()
+        return {name: described(value) for name, value in own if not name.startswith("__") and is_data(value)}
+    found = {name: described(value) for name, value in frame.f_locals.items() if not name.startswith(".")}
+    return found | {
+        f".{name}": described(names[name]) for name in code.co_names if name in names and is_data(names[name])
+    }
+
+
+def start(plan: str) -> None:
+    """`plan`: a RecorderPlan (src/contract/process.ts) as JSON."""
+    Recorder(json.loads(plan)).start()

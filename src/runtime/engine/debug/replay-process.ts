@@ -1,0 +1,82 @@
+import { LIMITS } from '../../../contract/limits.ts'
+import type { Process, ProcessFactory, ProcessOutput, RecorderPlan } from '../../../contract/process.ts'
+import { RECORDING_LIMITS, type RecordRequest } from '../../../contract/recording.ts'
+import type { ProcessLimits } from '../../../process/pyodide-process.ts'
+import type { Life, Tape, Turn } from './tape.ts'
+
+export interface ReplayDeps {
+  /** Its processes read `limits` at every tick. */
+  factory(limits: ProcessLimits): ProcessFactory
+  /** Lets the engine handle messages. */
+  turn(): Promise<void>
+  isCancelled(): boolean
+}
+
+/** The ticks for a step that was stopped as an endless loop in the run: enough to record the loop's first rounds. */
+const TICKS_OF_STUCK = 150_000
+
+/** Returns false to end the replay. `isSame`: the process has done what it did in the run. */
+type Listener = (turn: Turn, outputs: ProcessOutput[], isSame: boolean) => boolean
+
+/**
+ * Runs one process again with the recorder, on the inputs that it had in the run. Nothing that it does reaches another
+ * process, so recording cannot change the run, however much time it costs.
+ */
+export async function replayProcess(
+  { tape, life, request, probe }: { tape: Tape; life: Life; request: RecordRequest; probe?: RecorderPlan['probe'] },
+  deps: ReplayDeps,
+  listener: Listener,
+): Promise<void> {
+  const first = life.turns.find(({ t }) => t >= request.since)
+  if (first === undefined || life.sources.size === 0) return
+  const limits: ProcessLimits = { memory: request.run.limits.memory, ticks: LIMITS.ticks, kills: true }
+  const factory = deps.factory(limits)
+  const recorder = {
+    files: [...life.sources.keys()],
+    since: first.given[0],
+    ...RECORDING_LIMITS,
+    ...(probe && { probe }),
+  }
+  const process = await create(tape, life, factory, recorder)
+  try {
+    for (const turn of life.turns) {
+      const isStuck = turn.result.outputs.some((output) => output.kind === 'problem' && output.code === 'stuck')
+      limits.ticks = isStuck ? TICKS_OF_STUCK : 2 * LIMITS.ticks
+      const { outputs } = await process.step(...turn.given)
+      const isSame = isStuck || conduct(outputs) === conduct(turn.result.outputs)
+      if (!listener(turn, outputs, isSame) || !isSame) return
+      await deps.turn()
+      if (deps.isCancelled()) return
+    }
+  } finally {
+    process.kill()
+  }
+}
+
+/** A later program of a container finds the files that the earlier ones have left, so those run first. */
+async function create(tape: Tape, life: Life, factory: ProcessFactory, recorder?: RecorderPlan): Promise<Process> {
+  const spec = { ...life.spec, ...(recorder && { recorder }) }
+  if (spec.left === undefined) return factory.create(spec)
+  const before = tape.lives.slice(0, tape.lives.indexOf(life)).findLast((one) => one.spec.name === spec.name)!
+  const earlier = await create(tape, before, factory)
+  for (const { given } of before.turns) await earlier.step(...given)
+  const left = earlier.leave?.()
+  earlier.kill()
+  return factory.create({ ...spec, left })
+}
+
+const latin1 = new TextDecoder('latin1')
+
+/**
+ * What a step does to the rest of the lab: the bytes on each connection, and whether the process ends. Printed text
+ * does not count, because it may contain addresses in memory, which the recorder moves.
+ */
+function conduct(outputs: readonly ProcessOutput[]): string {
+  const byConnection = new Map<number, string>()
+  const add = (fd: number, text: string) => byConnection.set(fd, (byConnection.get(fd) ?? '') + text)
+  for (const output of outputs)
+    if (output.kind === 'send') add(output.fd, latin1.decode(output.bytes))
+    else if (output.kind === 'connect') add(output.fd, `${output.host}:${output.port}`)
+    else if (output.kind === 'exit') add(0, String(output.code))
+  return JSON.stringify([...byConnection].sort(([a], [b]) => a - b))
+}

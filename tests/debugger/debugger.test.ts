@@ -1,0 +1,219 @@
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import type { LabEvent } from '../../src/contract/events.ts'
+import { RECORDING_LIMITS } from '../../src/contract/recording.ts'
+import { createNodeRuntime } from '../../src/runtime/node/index.ts'
+import { effectOf, readValue, variablesAt, windowAround } from '../../src/views/debugger/index.ts'
+import { at, play, post, record, requestFor, runOf } from './recorded.ts'
+import { SHOP } from './shop.ts'
+
+// Real interpreters are slow on a busy machine.
+vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
+
+const runtime = createNodeRuntime()
+afterAll(() => runtime.dispose())
+
+const seqOf = (events: LabEvent[], id: string) =>
+  events.find((event) => event.kind === 'http.response' && event.request === id)!.seq
+
+const web = (code: string, more = '') => ({
+  'compose.yaml': `services:\n  web:\n    build: web\n    command: uvicorn main:app --host 0.0.0.0 --port 8000\n${more}`,
+  'web/main.py': `from fastapi import FastAPI\n\napp = FastAPI()\n${code}`,
+})
+
+describe('an order through three services and a broker', () => {
+  let played: Awaited<ReturnType<typeof play>>
+  let shop: Awaited<ReturnType<typeof record>>
+  beforeAll(async () => {
+    const url = 'http://orders:8000/orders'
+    const orders = [
+      post(10, `${url}/tea`),
+      post(11, `${url}/cake`),
+      post(12, `${url}/tea`, 'a'),
+      post(12, `${url}/tea`, 'b'),
+    ]
+    played = await play(runtime, runOf(SHOP), orders)
+    shop = await record(runtime, played)
+  })
+  const entry = (id: string) => shop.timeline.entryOf(seqOf(played.events, id))!
+
+  it('[DB1] [DB2] [DB3] steps into calls, requests and messages, and all the way back', () => {
+    const { timeline, where, recording } = shop
+    expect(recording.gaps).toEqual([])
+    const path = [entry('at-10')]
+    for (let next = timeline.into(path[0]!); next !== undefined; next = timeline.into(next)) path.push(next)
+    expect(path.map(where)).toEqual([
+      'orders: total = price(item)',
+      'orders: prices = {"tea": 4}',
+      'orders: return prices[item]',
+      'orders: (return) return prices[item]',
+      'orders: reply = await client.post(f"/reservations/{item}")',
+      'stock: left = STOCK[item]',
+      'stock: time.sleep(0.01)',
+      'stock: STOCK[item] = left - 1',
+      'stock: return {"left": STOCK[item]}',
+      'stock: (return) return {"left": STOCK[item]}',
+      'orders: event = {"item": item, "total": total, "left": reply.json()["left"]}',
+      'orders: await app.state.producer.send_and_wait("orders", json.dumps(event).encode())',
+      'mails: event = json.loads(message.value)',
+      'mails: print("Thank you for buying", event["item"])',
+      'orders: return event',
+      'orders: (return) return event',
+    ])
+    expect(path.slice(1).map((step) => timeline.backInto(step))).toEqual(path.slice(0, -1))
+    expect([
+      timeline.over(path[4]!),
+      timeline.back(path[10]!),
+      timeline.out(path[6]!),
+      timeline.back(path[12]!),
+    ]).toEqual([path[10], path[4], path[10], path[11]])
+    expect(timeline.stack(path[7]!)).toEqual([path[7], path[4]])
+    expect(effectOf(recording, path[7]!)).toBe("STOCK = {'tea': 8}")
+    expect(effectOf(recording, path[4]!)).toBe('reply = Response(status_code=200, content=b\'{"left":8}\')')
+  })
+
+  it('[DB1] opens a failed request where the exception was raised, with its variables', () => {
+    const step = entry('at-11')
+    expect(shop.where(step)).toBe('orders: (raise) return prices[item]')
+    expect(effectOf(shop.recording, step)).toBe("raises KeyError('cake')")
+    expect(variablesAt(shop.recording, step).map(({ name, value }) => [name, value])).toEqual([
+      ['item', { text: "'cake'" }],
+      ['prices', { text: "{'tea': 4}", items: [["'tea'", { text: '4' }]] }],
+    ])
+  })
+
+  it('[DB3] [DB4] keeps two requests apart, in the order in which their threads ran', () => {
+    const { timeline, recording, where } = shop
+    const [a, b] = ['a', 'b'].map((id) => timeline.stepsOf(timeline.frameOf(entry(id)).cause!))
+    expect(a!.filter((step) => b!.includes(step))).toEqual([])
+    expect(a!.map(where)).toEqual(b!.map(where))
+    const lines = [...a!, ...b!].sort((x, y) => x - y).filter((step) => /^stock: (left =|STOCK)/.test(where(step)))
+    expect(lines.map((step) => effectOf(recording, step))).toEqual(['left = 8', 'left = 8', "STOCK = {'tea': 7}", ''])
+  })
+
+  it('[DB5] evaluates at a step and at every run of a line, without changing the recording', async () => {
+    const { request, recording, timeline } = shop
+    const step = timeline.into(timeline.over(entry('at-10'))!)!
+    const texts = async (probe: Parameters<NonNullable<typeof runtime.probe>>[1]) => {
+      const { values, hasDiverged } = await runtime.probe!(request, probe)
+      return [...values.map(({ value, isError }) => `${isError ? '!' : ''}${readValue(value).text}`), hasDiverged]
+    }
+    expect(await texts({ step, expression: 'STOCK.pop(item) * 2' })).toEqual(['18', false])
+    expect(await texts({ step, expression: 'nothing' })).toEqual(["!NameError: name 'nothing' is not defined", false])
+    const line = { source: recording.calls[recording.steps[step]!.call]!.source, line: 13 }
+    expect(await texts({ ...line, expression: 'item, left' })).toEqual([
+      "('tea', 9)",
+      "('tea', 8)",
+      "('tea', 8)",
+      false,
+    ])
+    expect(await texts({ ...line, line: 14, expression: 'STOCK.clear()' })).toEqual(['None', true])
+  })
+
+  it('[DB8] records only the files that the learner may see', async () => {
+    const { recording } = await record(runtime, played, { visible: ['orders/main.py'] })
+    expect(recording.sources.map(({ path }) => path)).toEqual(['orders/main.py'])
+    expect(new Set(recording.calls.map(({ process }) => process))).toEqual(new Set(['orders']))
+  })
+
+  it('[DB7] records a late request without the start of the run', async () => {
+    const seq = seqOf(played.events, 'a')
+    const window = windowAround(played.events, seq, 20e9)
+    const { recording, timeline, where } = await record(runtime, played, window)
+    expect(recording.steps[0]!.t).toBeGreaterThan(2e9)
+    expect(timeline.stepsOf(timeline.frameOf(timeline.entryOf(seq)!).cause!).map(where)).toContain(
+      'mails: event = json.loads(message.value)',
+    )
+  })
+
+  it('[DB7] refuses a replay that differs from the run', async () => {
+    const request = requestFor({ ...played.run, seed: 2 }, played.events, { hash: 'another' })
+    await expect(runtime.record!(request, new AbortController().signal)).rejects.toThrow(
+      'The replay differs from the run',
+    )
+  })
+})
+
+it('[DB1] reads variables without running any code of the project', async () => {
+  const files = web(`
+class Loud:
+    def __init__(self):
+        self.items = iter([1, 2])
+    def __repr__(self):
+        raise SystemExit
+    def __getattribute__(self, name):
+        CALLS.append(name)
+        return object.__getattribute__(self, name)
+
+CALLS = []
+
+@app.post("/")
+def root():
+    loud, circle = Loud(), []
+    circle.append(circle)
+    return [CALLS.copy(), next(loud.items)]
+`)
+  const played = await play(runtime, runOf(files), [post(1, 'http://web:8000/')], 2)
+  const { recording } = await record(runtime, played)
+  const last = recording.steps.length - 1
+  expect(recording.gaps).toEqual([])
+  expect(effectOf(recording, last)).toBe('returns [[], 1]')
+  expect(variablesAt(recording, last).map(({ value }) => value.text)).toEqual([
+    'Loud(items=<list_iterator>)',
+    '[[[[[…]]]]]',
+    "['items']",
+  ])
+})
+
+it('[DB7] shows the first rounds of an endless loop, and says where a recording is full', async () => {
+  const files = web(`
+import time
+
+@app.post("/endless")
+def endless():
+    n = 0
+    while n >= 0:
+        n += 1
+
+@app.post("/long")
+def long():
+    for _ in range(300):
+        for n in range(50):
+            n += 1
+        time.sleep(0.001)
+`)
+  const endless = await play(runtime, runOf(files), [post(1, 'http://web:8000/endless')], 2)
+  const { recording, timeline, where } = await record(runtime, endless)
+  expect(recording.steps.filter(({ kind }) => kind === 'skip')).toHaveLength(2)
+  expect(recording.steps.length).toBeLessThan(3 * RECORDING_LIMITS.rounds)
+  expect(where(timeline.entryOfCause(timeline.causes[0]!))).toMatch(/while n >= 0|n \+= 1/)
+
+  const long = await record(runtime, await play(runtime, runOf(files), [post(1, 'http://web:8000/long')], 2))
+  expect(long.recording.steps).toHaveLength(RECORDING_LIMITS.steps)
+  expect(long.recording.gaps).toMatchObject([{ process: 'web', reason: 'limit' }])
+})
+
+describe('breakpoints', () => {
+  const files = web(
+    '\n@app.post("/")\ndef root():\n    n = 1\n    breakpoint()\n    return n\n',
+    '    deploy:\n      replicas: 2\n',
+  )
+  const stops = (events: LabEvent[]) => events.filter((event) => event.kind === 'process.breakpoint')
+
+  it('[DB6] do nothing unless somebody has set them', async () => {
+    const { events } = await play(runtime, runOf(files), [post(1, 'http://web:8000/')], 2)
+    expect(events[seqOf(events, 'at-1')]).toMatchObject({ status: 200 })
+    expect(stops(events)).toEqual([])
+  })
+
+  it('[DB6] are reported by every replica, and the debugger opens at their line', async () => {
+    const set = (seconds: number, lines: number[]) =>
+      at(seconds, { type: 'breakpoints', places: lines.map((line) => ({ file: 'web/main.py', line })) })
+    const commands = [set(0, [7]), post(1, 'http://web-1:8000/'), set(1.5, []), post(2, 'http://web-2:8000/')]
+    const played = await play(runtime, runOf(files), commands, 3)
+    const { timeline, where } = await record(runtime, played)
+    expect(stops(played.events).map(({ seq }) => where(timeline.entryOf(seq)))).toEqual([
+      'web-1: n = 1',
+      'web-2: breakpoint()',
+    ])
+  })
+})

@@ -1,0 +1,71 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import type { LabEvent } from '../../src/contract/events.ts'
+import { starterOf } from '../../src/contract/milestones.ts'
+import { overlay } from '../../src/course/lesson/overlay.ts'
+import { isSitting } from '../../src/course/sitting/plan.ts'
+import { gradedLessons } from '../../src/grading/course.ts'
+import { requestOf } from '../../src/grading/grader.ts'
+import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
+import { createNodeRuntime } from '../../src/runtime/node/index.ts'
+import { windowAround } from '../../src/views/debugger/index.ts'
+import { play, record } from '../debugger/recorded.ts'
+
+const runtime = createNodeRuntime()
+afterAll(() => runtime.dispose())
+
+/** Only a failed check has a log. So the first check that uses the lab, and the last, fail once they have passed. */
+const KEEP_LOGS = `
+import pytest
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(items):
+    import inspect
+    searches = ("every_order", "random_faults", "run_tests", "experiment", "lab.image", "test_rules")
+    plain = [item for item in items if not any(word in inspect.getsource(item.function) for word in searches)]
+    items[:] = plain[:1] + plain[1:][-1:]
+
+@pytest.hookimpl(wrapper=True)
+def pytest_pyfunc_call():
+    yield
+    raise AssertionError("passed")
+`
+const CONFTEST = 'checks/conftest.py'
+
+const ids = fs
+  .globSync('*/*/lesson.md', { cwd: path.join(ROOT, 'lessons') })
+  .map((file) => path.dirname(file).replaceAll(path.sep, '/'))
+  .sort()
+
+describe('[DB1] with the recorder, a solution does what it does without', () => {
+  it.each(ids)('%s', { timeout: 1_400_000 }, async (id) => {
+    const course = await gradedLessons(ROOT, path.join(ROOT, 'lessons', id))
+    const graded = (await course.with(NOTHING_WITHHELD)).get(id)!
+    const { lesson } = graded
+    const world = graded.world ?? undefined
+    const { run, seeds } = await requestOf(graded, overlay(starterOf(lesson), lesson.solution))
+    const logs: LabEvent[][] = []
+    if (!isSitting(lesson)) {
+      const checks = { ...lesson.checks, [CONFTEST]: `${lesson.checks[CONFTEST] ?? ''}${KEEP_LOGS}` }
+      const { results } = await runtime.check(
+        { run, checks, seeds: seeds.slice(0, 1), randomRuns: 1 },
+        { result: () => {}, log: (_id, _seed, events) => void logs.push(events) },
+        world,
+      )
+      for (const { message } of results) expect(message).toContain('passed')
+    }
+    // A lesson without such a check still has a lab that starts.
+    if (logs.length === 0) logs.push((await play(runtime, run, [], 20, world)).events)
+    for (const events of logs) {
+      const { seed } = events.find((event) => event.kind === 'run.start')!
+      const seq = events.findLast(({ kind }) => kind === 'http.response')?.seq ?? events.length - 1
+      // `record` rejects if the replay's log has another hash.
+      const window = windowAround(events, seq, events.at(-1)!.t)
+      const { recording } = await record(runtime, { run: { ...run, seed }, events }, window, world)
+      expect(recording.gaps.filter(({ reason }) => reason === 'diverged')).toEqual([])
+      expect(recording.steps.length).toBeGreaterThan(0)
+    }
+  })
+})
