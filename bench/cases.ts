@@ -26,6 +26,7 @@ export const CASES: Record<string, () => Promise<Bench>> = {
   'main-thread': async () => (await import('./cases/main-thread.ts')).bench,
   traces: async () => (await import('./cases/traces.ts')).bench,
   completion: async () => (await import('./cases/completion.ts')).bench,
+  debug: async () => (await import('./cases/debug.ts')).bench,
   explore: async () => (await import('./cases/explore.ts')).bench,
   redis: async () => (await import('./cases/redis.ts')).bench,
   postgres: async () => (await import('./cases/postgres.ts')).bench,

@@ -32,6 +32,8 @@ export function chosenRuntime(
     // A search gives the same result in every place. This one needs no start of its own.
     bisect: (request, listener, world) => runtimeAt('local').bisect(request, listener, world),
     swarm: (...given) => runtimeAt('local').swarm!(...given),
+    record: (...given) => runtimeAt('local').record!(...given),
+    probe: (...given) => runtimeAt('local').probe!(...given),
     exec: (request, onOutput) => either((runtime) => runtime.exec(request, onOutput)),
     dispose() {
       for (const runtime of used) runtime.dispose()

@@ -25,6 +25,8 @@ export function lazyRuntime(load: () => Promise<SandboxRuntime>): SandboxRuntime
       ),
     bisect: async (request, listener, world) => (await runtime()).bisect(request, listener, world),
     swarm: async (...given) => (await runtime()).swarm!(...given),
+    record: async (...given) => (await runtime()).record!(...given),
+    probe: async (...given) => (await runtime()).probe!(...given),
     exec: async (request, onOutput) => (await runtime()).exec(request, onOutput),
     dispose: () =>
       void loading?.then(

@@ -17,7 +17,7 @@ import type { ProjectFiles } from './files.ts'
 import type { StorePorts } from './ports.ts'
 import { labOf, requestOf } from './run/request.ts'
 import { outOfReach, type Failure } from './run/failures.ts'
-import { createPointsOfNoReturn, type Checked, type PointOfNoReturnSearch } from './points-of-no-return.ts'
+import { createPointsOfNoReturn, type PointOfNoReturnSearch } from './points-of-no-return.ts'
 import { isMachineFailure } from '../../contract/machine-failure.ts'
 
 export interface ChecksState {
@@ -38,6 +38,8 @@ export interface ChecksState {
    * of them.
    */
   putBack: readonly string[]
+  /** What was checked last; null before the first check. */
+  request: CheckRequest | null
   /** Logs of the worlds in which checks failed, by `logKey`. */
   logs: ReadonlyMap<string, readonly LabEvent[]>
   /** Searches for the point of no return of failed checks, by `logKey`. */
@@ -85,7 +87,6 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   let current = ''
   let cancelPreparing = (): void => {}
   let hasScheduled = false
-  let checked: Checked | null = null
   const pointsOfNoReturn = createPointsOfNoReturn(ports, ({ id, seed }, search) => {
     const next = new Map(store.getState().pointsOfNoReturn)
     if (search === null) next.delete(logKey(id, seed))
@@ -140,11 +141,13 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
     failure: null,
     stale: false,
     putBack: [],
+    request: null,
     logs: new Map(),
     pointsOfNoReturn: new Map(),
 
     findPointOfNoReturn: async (check) => {
-      if (checked !== null) await pointsOfNoReturn.find(check, checked)
+      const { request } = get()
+      if (request !== null) await pointsOfNoReturn.find(check, { request, lessonId: lesson.id })
     },
     cancelPointOfNoReturn: pointsOfNoReturn.cancel,
 
@@ -177,7 +180,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         const world = await ports.loadWorld(lesson.id)
         const scoring = lesson.guards && (await import('../../contract/guards.ts'))
         const request = requestFor(runId, files, lab, last)
-        checked = { request, lessonId: lesson.id }
+        ifCurrent(() => ({ request }))
         const given = await ports.runtime.check(
           request,
           {

@@ -10,7 +10,10 @@ export function followRuns(run: RunStore, checks: ChecksStore, ui: UiStore): (()
     onChange(
       run,
       (state) => state.runId,
-      () => ui.getState().backToNow(),
+      () => {
+        ui.getState().backToNow()
+        ui.setState({ debugging: null })
+      },
     ),
     // A learner who continues from an earlier moment wants to see the present, too.
     onChange(
@@ -23,7 +26,9 @@ export function followRuns(run: RunStore, checks: ChecksStore, ui: UiStore): (()
       checks,
       (state) => state.status,
       (status) => {
-        if (status === 'running' && ui.getState().source.kind === 'check') ui.getState().backToNow()
+        if (status !== 'running') return
+        if (ui.getState().source.kind === 'check') ui.getState().backToNow()
+        ui.setState({ debugging: null })
       },
     ),
   ]

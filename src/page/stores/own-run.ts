@@ -13,6 +13,7 @@ import { createRun, type RunControl } from './run/index.ts'
 import type { SettingsStore } from './settings.ts'
 import { createUi, type UiStore } from './ui.ts'
 import type { WorkspaceStore } from './workspace.ts'
+import { breakpointsIn, followBreakpoints } from './breakpoints.ts'
 
 interface OwnRun extends Pick<LessonStores, 'experiments'> {
   breaks: NonNullable<LessonStores['breaks']>
@@ -45,6 +46,7 @@ export function openOwnRun(
       lessonId: lesson.id,
       seed: lesson.seeds[0] ?? 1,
       files,
+      breakpoints: () => breakpointsIn(ui, files()),
       past: () => pastMoment(ui.getState(), run.store.getState()),
     },
     own,
@@ -71,6 +73,7 @@ export function openOwnRun(
       },
     ),
     ...followRuns(run.store, checks.store, ui),
+    ...followBreakpoints(run.store, ui, files),
     onChange(
       settings,
       (state) => chosenPlace(state, lesson),

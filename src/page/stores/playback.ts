@@ -52,6 +52,7 @@ export function playBack({ lab, events }: Recording, speed: number): Playback {
     failure: null,
     stale: false,
     putBack: [],
+    request: null,
     logs: new Map(),
     pointsOfNoReturn: new Map(),
     run: refuse,

@@ -3,6 +3,7 @@ import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Layout } from '../../contract/workbench.ts'
 import type { Ns, PanelId } from './contract.ts'
 import type { LeftRun } from './run/left-run.ts'
+import type { SourceLine } from '../../contract/process.ts'
 
 /**
  * The log that the panels show: the live run's, one that the learner left by going back, or the world of one failed
@@ -74,6 +75,10 @@ export interface UiState {
   isLabRaised: boolean
   /** Grows each time a link asks for a part of the page, even if that part is already in front. */
   asked: number
+  /** The event whose code the debugger shows, and the log that has it; null while the debugger is closed. */
+  debugging: { seq: number; source: LogSource } | null
+  /** By the paths of the workspace. */
+  breakpoints: readonly SourceLine[]
   /** Only a school sets it. */
   lastStep?: LastStep | undefined
 
@@ -106,6 +111,8 @@ export interface UiState {
   /** `range`: the characters of the line to select, counted from 0. */
   revealCode(path: string, line: number, range?: readonly [number, number]): void
   showBeside(path: string): void
+  /** Opens the debugger on an event of the log in view. */
+  debug(seq: number): void
   showSidebar(view: SidebarView): void
   /** Ends a search, and uncovers the code. Whether the file tree stays beside it is a setting. */
   closeSidebar(): void
@@ -150,6 +157,8 @@ export function createUi(): UiStore {
       enlarged: null,
       isLabRaised: false,
       asked: 0,
+      debugging: null,
+      breakpoints: [],
 
       showPanel: (panel) => set({ panel, ...ask('panels') }),
       showSheet: (sheet) => set(ask(sheet)),
@@ -190,9 +199,11 @@ export function createUi(): UiStore {
         set({
           reveal: { path, line, range, nonce: (get().reveal?.nonce ?? 0) + 1 },
           isCodeCovered: false,
+          debugging: null,
           ...ask('code'),
         }),
       showBeside: (beside) => set({ beside, ...ask('code') }),
+      debug: (seq) => set({ debugging: { seq, source: get().source }, ...ask('code'), isLabRaised: true }),
       showSidebar: (sidebar) => set({ sidebar, isCodeCovered: true, ...ask('code') }),
       closeSidebar: () => set({ sidebar: 'files', isCodeCovered: false }),
       uncoverCode: () => set({ isCodeCovered: false }),

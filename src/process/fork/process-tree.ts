@@ -47,10 +47,7 @@ export class ProcessTree implements Process {
     const table = this.#table
     if (table.isUsed) {
       for (const input of inputs) {
-        const receivers =
-          isSetting(input)
-            ? table.members
-            : table.sockets.receiversOf(input)
+        const receivers = isSetting(input) ? table.members : table.sockets.receiversOf(input)
         for (const member of receivers) member.inputs.push(input)
       }
       return this.#takeTurns(step)

@@ -6,6 +6,7 @@ import { Lifecycle } from './lifecycle.ts'
 import type { Replay } from './request.ts'
 import type { RunState } from './state.ts'
 import type { PastMoment } from './time-travel.ts'
+import type { SourceLine } from '../../../contract/process.ts'
 
 export interface RunInputs {
   lessonId: string
@@ -13,6 +14,8 @@ export interface RunInputs {
   /** Real time, unless given. */
   pace?: Pace
   files(): ProjectFiles
+  /** [DB6] The breakpoints for a new run; null if the files have none, not even a `breakpoint()`. */
+  breakpoints?(): SourceLine[] | null
   /** A recorded run to replay. The learner may continue from its end. */
   replay?: Replay
   /** If given, Run joins a run elsewhere instead of starting a lab in this page. */
@@ -24,7 +27,8 @@ export interface RunInputs {
   past?(): PastMoment | null
 }
 
-export type RunPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'timers' | 'newId'>
+export type RunPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'timers' | 'newId'> &
+  Partial<Pick<StorePorts, 'links'>>
 
 /** What the parts of a run's store share. */
 export interface RunContext {

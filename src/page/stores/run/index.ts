@@ -40,6 +40,7 @@ export function createRun(inputs: RunInputs, ports: RunPorts): RunControl {
     ...initialState(inputs),
     ...paceActions(context),
     ...commandActions(context, reload),
+    replays: { ports, lessonId: inputs.lessonId },
     warm: () => warm(context, reload),
     start: () => start(null),
     stop: () => stop(context, reload),

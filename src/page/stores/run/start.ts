@@ -67,7 +67,10 @@ async function newRequest({ inputs, ports, get, set }: RunContext, lifecycle: Li
   const files = inputs.replay?.files ?? inputs.files()
   const { lab, problems } = await labOf(files, ports)
   if (!lifecycle.isReplaced) set({ lab, problems })
-  return lab && requestOf(lifecycle.id, files, lab, get().seed, inputs.replay)
+  const request = lab && requestOf(lifecycle.id, files, lab, get().seed, inputs.replay)
+  const places = inputs.breakpoints?.()
+  if (places) request?.commands.push({ t: 0, step: 0, command: { type: 'breakpoints', places } })
+  return request
 }
 
 /** Gives a new run the learner's settings. A replay first runs `until` its end. */

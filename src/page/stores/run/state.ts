@@ -18,7 +18,7 @@ import type { Dial } from '../browse/sockets.ts'
 import type { PastMoment } from './time-travel.ts'
 import type { LeftRun } from './left-run.ts'
 import type { PastRun } from './past-run.ts'
-import type { Fallback } from '../ports.ts'
+import type { Fallback, StorePorts } from '../ports.ts'
 import type { HeldBack, Reload } from './reload-plan.ts'
 import type { Failure } from './failures.ts'
 
@@ -107,6 +107,8 @@ export interface RunState {
   inspect(process: string, table: TableChoice): Promise<Inspection>
   /** Connects to a service of the lab as a program on the learner's machine would. Returns null if nothing runs. */
   dial: Dial
+  /** What the debugger needs to replay this lab's runs and checks. */
+  replays: { ports: Pick<StorePorts, 'runtime' | 'loadWorld'> & Partial<Pick<StorePorts, 'links'>>; lessonId: string }
   setPace(pace: Pace): void
   /** Chooses how fast time passes. A paused run stays paused, and continues at this pace. */
   setSpeed(speed: Speed): void

@@ -13,6 +13,7 @@ import { makeRoom } from './make-room.ts'
 import { explainPythonKeys } from './python-keys.ts'
 import { taskLine } from './task-line.ts'
 import { indentOnEnter } from './indent-on-enter.ts'
+import { showBreakpoints } from './breakpoints.ts'
 
 export interface EditorHandle {
   setTheme(theme: 'light' | 'dark'): void
@@ -85,6 +86,10 @@ export function mountEditor(
   const createEditor = (parent: HTMLElement) => {
     const created = monaco.editor.create(parent, { ...EDITOR_OPTIONS, model: null })
     followTab(created)
+    showBreakpoints(created, ui, () => {
+      const uri = created.getModel()?.uri
+      return uri?.scheme === 'lab' ? uri.path.slice(1) : undefined
+    })
     indentOnEnter(created)
     makeRoom(created, ui)
     explainPythonKeys(created)

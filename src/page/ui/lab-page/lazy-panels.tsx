@@ -23,3 +23,13 @@ function later<Props extends object>(name: keyof typeof TITLES): ComponentType<P
 export const ServiceMap = later<{ snug?: boolean }>('ServiceMap')
 export const PanelDeck = later('PanelDeck')
 export const TimeBar = later('TimeBar')
+
+const LazyDebugger = lazy(() => import('../debugger/Debugger.tsx'))
+
+export const Debugger = () => (
+  <Guarded title="The debugger">
+    <Suspense>
+      <LazyDebugger />
+    </Suspense>
+  </Guarded>
+)

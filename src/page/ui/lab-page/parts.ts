@@ -2,7 +2,7 @@ import { lazy } from 'react'
 import { PlaceButton } from '../places/PlaceButton.tsx'
 import { DeployButton } from '../sitting/lazy-sitting.ts'
 import type { WorkbenchParts } from '../workbench/parts.ts'
-import { PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
+import { Debugger, PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
 import { Notices } from './notices/Notices.tsx'
 import { ProsePane } from './ProsePane.tsx'
 
@@ -14,6 +14,7 @@ export const PARTS: WorkbenchParts = {
   ServiceMap,
   PanelDeck,
   TimeBar,
+  Debugger,
   NameDialog,
   RuntimeButton: PlaceButton,
   DeployButton,

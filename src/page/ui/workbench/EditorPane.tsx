@@ -17,7 +17,8 @@ import { useParts } from './parts.ts'
 const FileBeside = lazy(() => import('./FileBeside.tsx'))
 
 export function EditorPane({ withNotices = true }: { withNotices?: boolean }) {
-  const { Notices, RuntimeButton } = useParts()
+  const { Debugger, Notices, RuntimeButton } = useParts()
+  const isDebugging = useUi((ui) => ui.debugging !== null)
   const { sitting } = useLessonStores()
   const isPhone = useIsPhone()
   const beside = useUi((ui) => ui.beside)
@@ -27,31 +28,34 @@ export function EditorPane({ withNotices = true }: { withNotices?: boolean }) {
   const second = <Suspense>{isSplit && editor !== null && <FileBeside editor={editor} path={beside} />}</Suspense>
   return (
     <section className={styles.pane} aria-label="Code" tabIndex={-1} {...{ [PANE]: 'code' }}>
-      <div className={bar.bar}>
-        <SidebarButtons />
-        <FileTabs />
-        <div className={bar.run}>
-          <SolutionButton />
-          {isPhone && sitting === undefined && <RuntimeButton />}
-          <EnlargeButton part="code" />
+      {isDebugging && <Debugger />}
+      <div className={styles.pane} hidden={isDebugging}>
+        <div className={bar.bar}>
+          <SidebarButtons />
+          <FileTabs />
+          <div className={bar.run}>
+            <SolutionButton />
+            {isPhone && sitting === undefined && <RuntimeButton />}
+            <EnlargeButton part="code" />
+          </div>
         </div>
+        {withNotices && <Notices />}
+        <WithSidebar>
+          <div className={styles.fill}>
+            <Split
+              orientation={isPhone ? 'vertical' : 'horizontal'}
+              label="Size of the first editor"
+              share={share}
+              onMove={setShare}
+              sides={[
+                { id: 'editor', content: <CodeEditor onMounted={setEditor} />, minSize: 100, isFolded: false },
+                { id: 'beside', content: second, minSize: 100, isFolded: !isSplit },
+              ]}
+            />
+          </div>
+          <EditorStatus />
+        </WithSidebar>
       </div>
-      {withNotices && <Notices />}
-      <WithSidebar>
-        <div className={styles.fill}>
-          <Split
-            orientation={isPhone ? 'vertical' : 'horizontal'}
-            label="Size of the first editor"
-            share={share}
-            onMove={setShare}
-            sides={[
-              { id: 'editor', content: <CodeEditor onMounted={setEditor} />, minSize: 100, isFolded: false },
-              { id: 'beside', content: second, minSize: 100, isFolded: !isSplit },
-            ]}
-          />
-        </div>
-        <EditorStatus />
-      </WithSidebar>
     </section>
   )
 }

@@ -9,6 +9,8 @@ export interface WorkbenchParts {
   ServiceMap: ComponentType<{ snug?: boolean }>
   PanelDeck: ComponentType
   TimeBar: ComponentType
+  /** Takes the place of the editor while it is open. */
+  Debugger: ComponentType
   /** It loads with the page's other dialogs. */
   NameDialog: ComponentType<ComponentProps<typeof NameDialog>>
   /** Chooses where the lab runs. A phone has no room for it in the header. */

@@ -46,6 +46,7 @@ export function KeyHelp({ isOpen, onClose, commands }: { isOpen: boolean; onClos
               ['Quick fix', 'Ctrl+.'],
               ['First editor', 'Ctrl+1'],
               ['Second editor', 'Ctrl+2'],
+              ['Toggle a breakpoint', 'F9'],
               ['Screen reader mode', 'Alt+Shift+F1'],
               ['Leave the editor', 'Esc, then Tab'],
             ].map(([title, keys]) => (

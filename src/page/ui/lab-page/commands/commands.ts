@@ -106,6 +106,7 @@ function time(stores: LessonStores, page: PageActions): Command[] {
       title: 'Step',
       group: 'Time',
       keys: 'F9',
+      outsideEditor: true,
       enabled: status === 'paused',
       run: () => run.getState().step(),
     },

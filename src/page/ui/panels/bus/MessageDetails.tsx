@@ -13,6 +13,7 @@ import { Button, IconButton } from '../../design/index.ts'
 import { pretty } from '../http/pretty.ts'
 import { placeOf, STATE } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
+import { DebugButton } from '../parts/DebugButton.tsx'
 
 /**
  * One message: its history from produce to ack, then its content. Everything is rendered as text, whatever a service
@@ -37,6 +38,7 @@ export function MessageDetails({
         <h3>
           #{message.id} <code>{placeOf(message)}</code> {STATE[message.state].word}
         </h3>
+        {steps[0] && <DebugButton seq={steps[0].seq} />}
         <Button size="sm" icon={<Copy aria-hidden />} onPress={onAgain}>
           Publish again
         </Button>

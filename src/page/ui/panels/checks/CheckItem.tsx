@@ -18,6 +18,7 @@ import { Findings } from './Findings.tsx'
 import { FindPointOfNoReturn, PointOfNoReturn } from './PointOfNoReturn.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './ChecksPanel.module.css'
+import { DebugButton } from '../parts/DebugButton.tsx'
 
 const WORDS: Record<CheckResult['outcome'], string> = {
   passed: 'passed',
@@ -253,13 +254,13 @@ function ShowMoment({ result, title }: { result: CheckResult; title: string }) {
   const event = first === undefined ? undefined : log[first]
   const at = event?.t ?? result.at
   const panel = result.request === undefined ? 'events' : 'requests'
+  const show = () => ui.getState().showCheck({ id: result.id, seed: result.seed, title }, at, event?.seq, panel)
   return (
-    <Button
-      size="sm"
-      icon={<Crosshair aria-hidden />}
-      onPress={() => ui.getState().showCheck({ id: result.id, seed: result.seed, title }, at, event?.seq, panel)}
-    >
-      Show the moment, {clockText(at)}
-    </Button>
+    <>
+      <Button size="sm" icon={<Crosshair aria-hidden />} onPress={show}>
+        Show the moment, {clockText(at)}
+      </Button>
+      <DebugButton seq={event?.seq ?? log.length - 1} before={show} />
+    </>
   )
 }

@@ -9,6 +9,7 @@ import { readStop, stopLike } from '../shared-state/breakpoint-text.ts'
 import { LongText, SHOWN_CHARS } from '../parts/LongText.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './EventsPanel.module.css'
+import { DebugButton } from '../parts/DebugButton.tsx'
 
 /** All fields of an event. Everything is rendered as text, whatever a service has put into it. */
 export function EventDetails({ event, onClose }: { event: LabEvent; onClose(): void }) {
@@ -22,6 +23,7 @@ export function EventDetails({ event, onClose }: { event: LabEvent; onClose(): v
       </header>
       {(event.kind === 'problem' || event.kind === 'process.blocked' || event.kind === 'thread.switch') &&
         event.file !== undefined && <OpenFile process={event.process} file={event.file} line={event.line ?? 1} />}
+      {RUNS_CODE.test(event.kind) && <DebugButton seq={event.seq} />}
       <StopAtNext event={event} />
       <dl>
         <Row name="event">{`${event.seq}, ${event.kind}`}</Row>
@@ -53,6 +55,9 @@ function StopAtNext({ event }: { event: LabEvent }) {
     </Button>
   )
 }
+
+/** The kinds of events that the learner's code has handled or caused. */
+const RUNS_CODE = /^(http\.|bus\.(produce|deliver)|function\.start|process\.(exit|blocked|breakpoint)|std|problem)/
 
 const COMMON = new Set(['seq', 't', 'kind'])
 

@@ -19,6 +19,7 @@ import { meaningOf, outcomeOf, outcomeText, type SentRequest } from './history.t
 import { pretty } from './pretty.ts'
 import { fatalExit, whyRefused } from './why-refused.ts'
 import styles from './Responses.module.css'
+import { DebugButton } from '../parts/DebugButton.tsx'
 
 /** Headers that tell the caller what to do next. They are shown beside the body, and the others on request. */
 const TELLING = /^(location|etag|retry-after|www-authenticate|allow|link|deprecation|sunset|x-request-id)$/i
@@ -58,6 +59,7 @@ export function ResponseView({
           {caption !== '' && ` \u00b7 ${caption}`}
         </span>
         {past && source.kind === 'run' && <Badge>In the past, at {clockText(now)}</Badge>}
+        {exchange && <DebugButton seq={sent.seq} isQuiet />}
         <IconButton
           size="sm"
           label="Go to this moment"

@@ -10,6 +10,7 @@ import { curlOf } from './curl.ts'
 import styles from './TracesPanel.module.css'
 import { resultWord, whatText } from './span-text.ts'
 import { Why } from './Why.tsx'
+import { DebugButton } from '../parts/DebugButton.tsx'
 
 const Sequence = lazy(() => import('./Sequence.tsx'))
 
@@ -67,6 +68,7 @@ export function Details({
       {beside !== null && beside !== root && <Comparison left={beside} right={root} now={now} />}
       {beside === root && <p className={styles.hint}>Select another request to compare it with this one.</p>}
       <div className={styles.actions}>
+        {span.sentSeq !== null && <DebugButton seq={span.sentSeq} isQuiet />}
         <Button size="sm" variant="quiet" icon={<Workflow aria-hidden />} onPress={() => setDrawn(true)}>
           Sequence and table
         </Button>

@@ -1,0 +1,42 @@
+import type { SourceLine } from '../../contract/process.ts'
+import type { ProjectFiles } from './files.ts'
+import { onChange } from './follow-runs.ts'
+import type { RunStore } from './run/state.ts'
+import type { UiStore } from './ui.ts'
+
+/** Returns null if there is nothing to stop at. Such a run gets no command, so its log is the same as without a debugger. */
+export function breakpointsIn(ui: UiStore, files: ProjectFiles): SourceLine[] | null {
+  const places = ui.getState().breakpoints.filter(({ file }) => file in files)
+  const hasCall = Object.entries(files).some(
+    ([path, text]) => path.endsWith('.py') && typeof text === 'string' && /\bbreakpoint\(/.test(text),
+  )
+  return places.length > 0 || hasCall ? places : null
+}
+
+/** [DB6] Keeps the running lab's breakpoints up to date, and opens the debugger at one. Returns functions that end this. */
+export function followBreakpoints(run: RunStore, ui: UiStore, files: () => ProjectFiles): (() => void)[] {
+  const send = (): void => {
+    const { events, status } = run.getState()
+    // A command would take a learner who looks at the past back there.
+    if ((status !== 'running' && status !== 'paused') || ui.getState().cursor !== null) return
+    const last = events.findLast((event) => event.kind === 'command' && event.command.type === 'breakpoints')
+    const places = breakpointsIn(ui, files()) ?? (last ? [] : null)
+    const command = places && ({ type: 'breakpoints', places } as const)
+    if (command && JSON.stringify(command) !== JSON.stringify(last?.kind === 'command' && last.command))
+      run.getState().send(command)
+  }
+  return [
+    onChange(ui, (state) => state.breakpoints, send),
+    onChange(ui, (state) => state.cursor === null, send),
+    onChange(run, (state) => state.reload, send),
+    onChange(
+      run,
+      (state) => state.clock.stoppedAt,
+      (seq = -1) => {
+        if (run.getState().events[seq]?.kind !== 'process.breakpoint') return
+        ui.getState().backToNow()
+        ui.getState().debug(seq)
+      },
+    ),
+  ]
+}

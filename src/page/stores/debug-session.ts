@@ -1,0 +1,125 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { Probe, Probed, RecordRequest } from '../../contract/recording.ts'
+import { messageOf } from '../../lib/error-message.ts'
+import { Timeline, windowAround } from '../../views/debugger/index.ts'
+import { logKey } from './checks.ts'
+import type { LabEvent, RunRequest } from './contract.ts'
+import type { LessonStores } from './lesson-stores.ts'
+import { outOfReach } from './run/failures.ts'
+import { commandsOf } from './run/past-run.ts'
+import type { LogSource } from './ui.ts'
+
+export type DebugState =
+  | { status: 'recording' }
+  | { status: 'failed'; detail: string }
+  /** `step` is undefined if the event has run none of the learner's code. */
+  | { status: 'ready'; timeline: Timeline; step: number | undefined }
+
+export interface DebugSession {
+  store: StoreApi<DebugState>
+  /** The number of events that have happened. A step after them shows what the paused lab is going to do. */
+  happened: number
+  /** Shows a step, and moves the time bar, the map and the panels to it. */
+  goTo(step: number | undefined): void
+  /** Goes to the next breakpoint of the recording. Without one, closes the debugger and lets the lab run on. */
+  resume(): void
+  probe(probe: Probe): Promise<Probed>
+  close(): void
+  dispose(): void
+}
+
+/** How far (ns) a lab that has stopped at a breakpoint is replayed ahead, so that its request can be followed. */
+const AHEAD = 10e9
+
+/** The run behind a log, and the latest time to which it may be replayed. */
+function runOf({ run, checks }: LessonStores, source: LogSource, seq: number) {
+  const { began, events, clock } = run.getState()
+  if (source.kind === 'check') {
+    const log = checks.getState().logs.get(logKey(source.id, source.seed)) ?? []
+    return { request: checks.getState().request?.run, events: log, end: log.at(-1)?.t ?? 0 }
+  }
+  if (source.kind === 'left') return { request: began, events: source.run.events, end: source.run.now }
+  const isStopped = clock.stoppedAt === seq && !began?.forwardOnly
+  return {
+    request: began,
+    events: events.slice(),
+    end: Math.max(clock.now, events.at(-1)?.t ?? 0) + (isStopped ? AHEAD : 0),
+  }
+}
+
+/** [DB1] Replays the run of an event with a recorder, and moves through the result. */
+export function openDebugSession(stores: LessonStores, source: LogSource, seq: number): DebugSession {
+  const { ui, run, workspace } = stores
+  const { ports, lessonId } = run.getState().replays
+  const { request: began, events, end } = runOf(stores, source, seq)
+  const store = createStore<DebugState>()(() => ({ status: 'recording' }))
+  const cancelling = new AbortController()
+  let request: RecordRequest
+
+  async function record(base: RunRequest, first: LabEvent): Promise<void> {
+    const window = windowAround(events, seq, end)
+    const replayed = events.slice(0, window.events)
+    request = {
+      ...window,
+      run: { ...base, seed: first.kind === 'run.start' ? first.seed : base.seed, commands: commandsOf(replayed) },
+      hash: await (await ports.links!()).hashLog(replayed, replayed.length),
+      visible: Object.keys(workspace.getState().files),
+    }
+    const recording = await ports.runtime.record!(request, cancelling.signal, await ports.loadWorld(lessonId))
+    if (recording === null || cancelling.signal.aborted) return
+    const timeline = new Timeline(recording, replayed)
+    store.setState({ status: 'ready', timeline, step: undefined }, true)
+    goTo(timeline.entryOf(seq))
+  }
+
+  function goTo(step: number | undefined): void {
+    const state = store.getState()
+    if (step === undefined || state.status !== 'ready') return
+    store.setState({ step })
+    const { t, events: count } = state.timeline.recording.steps[step]!
+    const isAhead = count >= events.length
+    ui.setState({
+      source,
+      cursor: isAhead ? null : t,
+      selectedSeq: !isAhead && events[count - 1]?.t === t ? count - 1 : null,
+    })
+  }
+
+  function close(): void {
+    ui.setState({ debugging: null })
+    if (source.kind === 'run') ui.getState().backToNow()
+  }
+
+  function resume(): void {
+    const state = store.getState()
+    if (state.status === 'ready') {
+      const { steps, calls, sources } = state.timeline.recording
+      const texts = sources.map(({ text }) => text.split('\n'))
+      const next = steps.findIndex(({ call, line, kind, events: count }, step) => {
+        if (step <= (state.step ?? -1) || kind !== 'line' || count >= events.length) return false
+        const { source: index } = calls[call]!
+        return (
+          /^[^#]*\bbreakpoint\(/.test(texts[index]![line - 1] ?? '') ||
+          ui.getState().breakpoints.some((one) => one.line === line && one.file === sources[index]!.path)
+        )
+      })
+      if (next >= 0) return goTo(next)
+    }
+    close()
+    if (source.kind === 'run' && run.getState().clock.stoppedAt !== undefined) run.getState().togglePause()
+  }
+
+  const fail = (detail: string) => store.setState({ status: 'failed', detail }, true)
+  if (!began || !events[seq] || !ports.runtime.record || !ports.links) fail('This run cannot be replayed in this page.')
+  else record(began, events[0]!).catch((error: unknown) => fail(outOfReach(error)?.detail ?? messageOf(error)))
+
+  return {
+    store,
+    happened: events.length,
+    goTo,
+    resume,
+    close,
+    probe: async (probe) => ports.runtime.probe!(request, probe, await ports.loadWorld(lessonId)),
+    dispose: () => cancelling.abort(),
+  }
+}

@@ -1,0 +1,108 @@
+import { ArrowDownToDot, ArrowUpFromDot, Columns2, CornerLeftUp, Pencil, Play, RedoDot, UndoDot, X } from 'lucide-react'
+import { useLayoutEffect } from 'react'
+import { tinykeys } from 'tinykeys'
+import { effectOf, type Timeline } from '../../../views/debugger/index.ts'
+import { clockText } from '../../../views/reducers/index.ts'
+import type { DebugSession } from '../../stores/debug-session.ts'
+import { useLessonStores } from '../../stores/index.ts'
+import { IconButton, MODAL } from '../design/index.ts'
+import styles from './Debugger.module.css'
+
+const MOVES = [
+  { move: 'back', label: 'Step back', keys: 'Shift+F10', Icon: UndoDot },
+  { move: 'backInto', label: 'Step back into', keys: 'Alt+F11', Icon: CornerLeftUp },
+  { move: 'over', label: 'Step over', keys: 'F10', Icon: RedoDot },
+  { move: 'into', label: 'Step into', keys: 'F11', Icon: ArrowDownToDot },
+  { move: 'out', label: 'Step out', keys: 'Shift+F11', Icon: ArrowUpFromDot },
+] as const
+
+interface Props {
+  session: DebugSession
+  timeline: Timeline
+  step: number
+  /** The step whose code is in view: `step`, or one of its callers. */
+  shown: number
+  isComparing: boolean
+  onCompare(): void
+}
+
+/** [DB2] The moves with their keys, and where the debugger stands. */
+export function Toolbar({ session, timeline, step, shown, isComparing, onCompare }: Props) {
+  const { ui } = useLessonStores()
+  const { steps, calls, sources } = timeline.recording
+  const { call, line, t, result } = steps[shown]!
+  const { process, source } = calls[call]!
+  const { path, text } = sources[source]!
+  useKeys(session, timeline)
+  return (
+    <div className={styles.toolbar}>
+      <div role="group" aria-label="Steps" className={styles.buttons}>
+        <IconButton size="sm" label="Continue to the next breakpoint" keys="F5" onPress={session.resume}>
+          <Play aria-hidden />
+        </IconButton>
+        {MOVES.map(({ move, label, keys, Icon }) => (
+          <IconButton
+            key={move}
+            size="sm"
+            label={label}
+            keys={keys}
+            // A disabled button would lose the focus at the end of the recording.
+            aria-disabled={timeline[move](step) === undefined}
+            onPress={() => session.goTo(timeline[move](step))}
+          >
+            <Icon aria-hidden />
+          </IconButton>
+        ))}
+      </div>
+      <p className={styles.place} role="status" data-testid="debug-place">
+        <b>{process}</b> {path}:{line} <span>at {clockText(t)}</span>
+        <span className={styles.spoken}>
+          : {text.split('\n', line)[line - 1]?.trim()} {result !== undefined && effectOf(timeline.recording, shown)}
+        </span>
+      </p>
+      <div className={styles.buttons}>
+        <IconButton size="sm" label="Two requests side by side" aria-pressed={isComparing} onPress={onCompare}>
+          <Columns2 aria-hidden />
+        </IconButton>
+        <IconButton
+          size="sm"
+          label="Edit this line"
+          onPress={() => {
+            session.close()
+            ui.getState().revealCode(path, line)
+          }}
+        >
+          <Pencil aria-hidden />
+        </IconButton>
+        <IconButton size="sm" label="Close the debugger" keys="Shift+F5" onPress={session.close}>
+          <X aria-hidden />
+        </IconButton>
+      </div>
+    </div>
+  )
+}
+
+function useKeys(session: DebugSession, timeline: Timeline): void {
+  useLayoutEffect(() => {
+    // Keys can come faster than the page draws, so the step is read from the store.
+    const stepping = (move: (typeof MOVES)[number]['move']) => () => {
+      const state = session.store.getState()
+      if (state.status === 'ready' && state.step !== undefined) session.goTo(timeline[move](state.step))
+    }
+    const actions: [string, () => void][] = [
+      ...MOVES.map(({ move, keys }): [string, () => void] => [keys, stepping(move)]),
+      ['F5', session.resume],
+      ['Shift+F5', session.close],
+    ]
+    const bindings = actions.map(([keys, act]) => [
+      keys,
+      (event: KeyboardEvent) => {
+        if (document.querySelector(`[${MODAL}]`) !== null) return
+        event.preventDefault()
+        event.stopPropagation()
+        act()
+      },
+    ])
+    return tinykeys(window, Object.fromEntries(bindings), { capture: true, ignore: () => false })
+  }, [session, timeline])
+}

@@ -1,0 +1,151 @@
+import fs from 'node:fs'
+import { SHOP } from '../debugger/shop.ts'
+import { violations } from './axe.ts'
+import { withPicker } from './folder-picker.ts'
+import {
+  codeArea,
+  editorReady,
+  LAPTOP,
+  openFile,
+  openLesson,
+  openPanel,
+  PHONE,
+  replaceFile,
+  servicesReady,
+  SLOW,
+} from './page.ts'
+import { expect, test, type Page } from './test.ts'
+
+test.use({ viewport: LAPTOP })
+test.describe.configure({ timeout: 240_000 })
+
+const place = (page: Page) => page.getByTestId('debug-place')
+const debug = (page: Page) => page.getByRole('button', { name: 'Debug', exact: true }).first()
+const variable = (page: Page, name: string | RegExp) => page.getByRole('treeitem', { name })
+const shot = (page: Page, name: string) => page.screenshot({ path: test.info().outputPath(`${name}.png`) })
+
+async function press(page: Page, key: string, where: string): Promise<void> {
+  await page.keyboard.press(key)
+  await expect(place(page)).toContainText(where)
+}
+
+async function openShop(page: Page): Promise<void> {
+  await withPicker(page, SHOP)
+  await page.getByRole('button', { name: 'Choose a folder' }).click()
+  await editorReady(page)
+  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+  await servicesReady(page, 'orders', 'stock')
+}
+
+async function order(page: Page, button: string | RegExp = 'Send'): Promise<void> {
+  await openPanel(page, 'Requests')
+  const form = page.getByRole('form', { name: 'Request' })
+  await form.getByLabel('Method').selectOption('POST')
+  await form.getByLabel('Address').fill('http://orders:8000/orders/tea')
+  await form.getByRole('button', { name: button, exact: true }).click()
+}
+
+test('[DB2] [DB3] [DB5] follows an order through three services and a broker, and back again', async ({ page }) => {
+  await openShop(page)
+  await order(page)
+  await openPanel(page, 'Logs')
+  await expect(page.getByText('Thank you for buying tea')).toBeVisible(SLOW)
+  await openPanel(page, 'Requests')
+  await debug(page).click()
+  await expect(place(page)).toContainText('orders orders/main.py:28', SLOW)
+
+  await press(page, 'F10', 'orders/main.py:29')
+  await expect(variable(page, 'total = 4, changed')).toBeVisible()
+  await press(page, 'F11', 'stock stock/main.py:11')
+  // The panels show that moment, at which the order has no response yet.
+  await expect(page.getByText('Waiting for a response')).toBeVisible()
+  await press(page, 'F10', 'stock/main.py:12')
+  await variable(page, /^STOCK/).click()
+  await expect(variable(page, "'tea' = 9")).toBeVisible()
+  await page.getByRole('textbox', { name: 'Expression' }).fill('left * 2')
+  await page.keyboard.press('Enter')
+  await expect(variable(page, 'left * 2 = 18')).toBeVisible(SLOW)
+  await shot(page, 'stock')
+  await press(page, 'Shift+F11', 'orders/main.py:30')
+  await press(page, 'F10', 'orders/main.py:31')
+  await press(page, 'F11', 'mails mails/main.py:13')
+  await expect(page.getByRole('list', { name: 'Call stack' })).toContainText(
+    /main.*message from orders.*order.*POST \/orders\/tea/,
+  )
+  await expect(page.getByTestId('debug-code')).toContainText(/event\s=\s\{'item':\s'tea'/)
+  await shot(page, 'mails')
+  expect(await violations(page)).toEqual([])
+
+  await press(page, 'Shift+F10', 'orders/main.py:31')
+  await press(page, 'Shift+F10', 'orders/main.py:30')
+  await press(page, 'Alt+F11', 'stock/main.py:14')
+  for (const line of [14, 13, 12, 11]) await press(page, 'Shift+F10', `stock/main.py:${line}`)
+  await press(page, 'Shift+F10', 'orders/main.py:29')
+  await press(page, 'Shift+F10', 'orders/main.py:28')
+  await page.keyboard.press('Shift+F5')
+  await expect(codeArea(page)).toBeVisible()
+  await expect(page.getByTestId('response-status')).toHaveText('200 OK')
+})
+
+test('[DB4] [DB5] shows a lost update side by side, and in a log line', async ({ page }) => {
+  await openShop(page)
+  await order(page, /^Send \d+ times/)
+  await openPanel(page, 'Requests')
+  await expect(page.getByTestId('response-status')).toHaveText('200 OK', SLOW)
+  await debug(page).click()
+  await expect(place(page)).toContainText('orders/main.py:28', SLOW)
+  await page.keyboard.press('F10')
+  await press(page, 'F11', 'stock/main.py:11')
+  await page.getByRole('button', { name: 'Two requests side by side' }).click()
+  const rows = page
+    .getByRole('table', { name: 'Two requests side by side' })
+    .getByRole('row')
+    .filter({ hasText: /left = STOCK|STOCK\[item\] =/ })
+  await expect(rows).toHaveText([/left = 9/, /left = 9/, /left - 1/, /left - 1/])
+  await shot(page, 'side-by-side')
+  expect(await violations(page)).toEqual([])
+  await rows.nth(2).getByRole('button').click()
+  await page.getByRole('textbox', { name: 'Expression' }).fill('left, STOCK[item]')
+  await page.getByRole('button', { name: 'Log at line 13' }).click()
+  await expect(page.getByRole('list', { name: 'Log line' })).toContainText(/\(9, 9\).*\(9, 8\)/, SLOW)
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await shot(page, 'log-line')
+})
+
+test('[DB6] a breakpoint stops the whole lab, so no timeout fires', async ({ page }) => {
+  await openShop(page)
+  await openFile(page, 'stock/main.py')
+  await page.getByTestId('editor').locator('.line-numbers').filter({ hasText: /^12$/ }).click()
+  await order(page)
+  await expect(place(page)).toContainText('stock stock/main.py:12', SLOW)
+  await expect(variable(page, /^left = 9/)).toBeVisible()
+  await press(page, 'F10', 'stock/main.py:13')
+  await expect(page.getByText('The lab is paused before this step.')).toBeVisible()
+  await shot(page, 'breakpoint')
+  await page.keyboard.press('F5')
+  await openPanel(page, 'Requests')
+  await expect(page.getByTestId('response-status')).toHaveText('200 OK', SLOW)
+})
+
+test('[DB1] opens a failed check at its exception, and loads nothing for that until then', async ({ page }) => {
+  const lesson = '02-one-to-many/06-database'
+  const solution = fs.readFileSync(`lessons/${lesson}/solution/orders/main.py`, 'utf8')
+  const loaded: string[] = []
+  page.on('request', (request) => void loaded.push(request.url()))
+  await openLesson(page, `./#/lesson/${lesson}`)
+  await openFile(page, 'orders/main.py')
+  await replaceFile(page, solution.replace('except httpx2.HTTPError', 'except httpx2.HTTPStatusError'))
+  await page.getByRole('button', { name: 'Check', exact: true }).click()
+  await expect(page.getByText('3 of 4 checks pass').first()).toBeVisible(SLOW)
+  expect(loaded.filter((url) => /Debugger/.test(url))).toEqual([])
+  await debug(page).click()
+  await expect(place(page)).toContainText('orders/main.py:35', SLOW)
+  await expect(page.getByText(/^This line raises ConnectError/)).toBeInViewport()
+  expect(loaded.filter((url) => /Debugger/.test(url))).not.toEqual([])
+  await shot(page, 'check')
+  await page.setViewportSize(PHONE)
+  await expect(place(page)).toContainText('orders/main.py:35', SLOW)
+  await shot(page, 'phone')
+  await page.getByRole('button', { name: 'Edit this line' }).click()
+  await expect(codeArea(page)).toBeVisible()
+})
