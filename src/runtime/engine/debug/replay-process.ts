@@ -67,9 +67,13 @@ async function create(tape: Tape, life: Life, factory: ProcessFactory, recorder?
 
 const latin1 = new TextDecoder('latin1')
 
+/** A function tells its platform how much memory it uses, which includes the recorder's. */
+const HEAP_HEADER = /^Faultline-Heap: \d+/gm
+
 /**
- * What a step does to the rest of the lab: the bytes on each connection, and whether the process ends. Printed text
- * does not count, because it may contain addresses in memory, which the recorder moves.
+ * What a step does to the rest of the lab: the words that it sends on each connection, and whether the process ends.
+ * The recorder moves objects in memory. So printed text does not count, which may contain their addresses, nor does the
+ * order of the words, which may come from a set: SQLAlchemy loads a row's columns in such an order.
  */
 function conduct(outputs: readonly ProcessOutput[]): string {
   const byConnection = new Map<number, string>()
@@ -78,5 +82,6 @@ function conduct(outputs: readonly ProcessOutput[]): string {
     if (output.kind === 'send') add(output.fd, latin1.decode(output.bytes))
     else if (output.kind === 'connect') add(output.fd, `${output.host}:${output.port}`)
     else if (output.kind === 'exit') add(0, String(output.code))
-  return JSON.stringify([...byConnection].sort(([a], [b]) => a - b))
+  const wordsOf = (text: string) => text.replaceAll(HEAP_HEADER, '').split(/\W+/).sort()
+  return JSON.stringify([...byConnection].sort(([a], [b]) => a - b).map(([fd, text]) => [fd, wordsOf(text)]))
 }
