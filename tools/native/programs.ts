@@ -216,6 +216,7 @@ const listens = (host: string, port: number): Promise<boolean> =>
  * port.
  */
 function bound(args: string[], host: string): string[] {
+  if (args.includes('http.server')) return [...args, '--bind', host]
   const at = args.indexOf('--host')
   return at >= 0
     ? [...args.slice(0, at + 1), host, ...args.slice(at + 2)]
