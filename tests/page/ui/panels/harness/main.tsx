@@ -56,14 +56,7 @@ const app = createStores(
     progress: { load: async () => [], save: async () => {} },
     sittings: { read: () => null, write: () => false },
     settings: {
-      read: () => ({
-        pace:
-          wanted.get('pace') === 'max'
-            ? { mode: 'max' }
-            : wanted.get('pace') === 'paused'
-              ? { mode: 'paused' }
-              : { mode: 'paced', speed: 1 },
-      }),
+      read: () => ({}),
       write() {},
     },
     timers: { after: () => () => {} },
@@ -75,6 +68,8 @@ const stores = await app.openLesson(lesson)
 // For the tests that control this page.
 Object.assign(window, { stores })
 stores.ui.getState().showPanel((wanted.get('panel') ?? 'requests') as PanelId)
+const mode = wanted.get('pace')
+if (mode === 'max' || mode === 'paused') stores.run.getState().setPace({ mode })
 if (wanted.get('run') !== 'no') await stores.run.getState().start()
 if (wanted.get('check') === 'yes') await stores.checks.getState().run()
 if (wanted.has('cursor')) stores.ui.getState().setCursor(number('cursor', 0) * 1e9)
