@@ -27,7 +27,7 @@ export interface Kernel {
    * Called with the complete answer to an `http` command if the log has only the beginning. It does not affect the run.
    */
   onBody: ((request: string, text: string) => void) | undefined
-  /** [G40] While it is set, programs report what their own code does. That costs them processor time. */
+  /** [G40] While it is set, programs report what their own code does. Their processor time is then free. */
   observer?: ((observed: Observed) => void) | undefined
   /** Set if the lab has a cluster. */
   cluster?: { plane: ControlPlane; host: ClusterHost }

@@ -72,7 +72,8 @@ const isWithheld = (k: Kernel, p: number): boolean => processAt(k, p).busyUntil 
 function settle(k: Kernel, p: number, result: StepResult): void {
   const process = processAt(k, p)
   const cost = stepCost(k, p, result) + computingTime(k, process, result) + throttledTime(process, result)
-  if (cost === 0) {
+  // [G40] Most of an observed program's processor time is the observer's.
+  if (cost === 0 || k.observer) {
     finish(k, p, result)
     return
   }

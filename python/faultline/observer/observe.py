@@ -91,7 +91,7 @@ def _harmless(describe: Callable[..., None]) -> Callable[..., None]:
 
 
 def _on_line(code: CodeType, line: int) -> object:
-    if not _is_own_file(code.co_filename) or _is_worn(id(code), line):
+    if not _is_own_file(code.co_filename) or code.co_name == "__annotate__" or _is_worn(id(code), line):
         return monitoring.DISABLE
     # The setting belongs to a thread's state, of which each strand has its own.
     sys.set_coroutine_origin_tracking_depth(1)
@@ -117,7 +117,8 @@ def _function(frame: FrameType) -> dict[str, Any]:
 
 # -- exceptions ------------------------------------------------------------------------------------------------------
 def _on_raise(code: CodeType, _offset: int, error: BaseException) -> None:
-    if issubclass(type(error), _CONTROL):
+    # Libraries try out which formats a function for lazy annotations supports.
+    if issubclass(type(error), _CONTROL) or code.co_name == "__annotate__":
         return
     if _is_own_file(code.co_filename):
         frame = sys._getframe(1)

@@ -123,7 +123,7 @@ async def task():
       { message: expect.stringContaining('calling `await asyncio.sleep(0)`') },
     ])
     expect(said[2]![0]).toMatch(/^orders\/main.py:20 calls `price\(\)` without `await`/)
-    expect(said[3]![1]).toMatch(/^orders\/main.py:25 blocked the event loop for 2/)
+    expect(said[3]![0]).toMatch(/^orders\/main.py:25 blocked the event loop for 2/)
     expect(said[4]![0]).toBe(
       "orders raised an exception at orders/main.py:28, which ended its task: `NameError: name 'prise' is not defined`",
     )
@@ -187,5 +187,27 @@ def store(commit: bool):
       'GET /store?commit=1 got 200, expected 201',
     ])
     expect(said[4]!.join()).not.toContain('never committed')
+  })
+
+  it('[G45] is no mistake if a proxy passes a request on, or a call times out', async () => {
+    const { results } = await graded(
+      `@app.get("/stock/{path}")
+def proxy(path: str): return httpx2.get(f"http://stock:8002/{path}").text
+@app.get("/slow")
+async def slow():
+    async with asyncio.timeout(0.01):
+        await asyncio.sleep(1)
+`,
+      ['/stock/nothing', '/slow'],
+    )
+    expect(results.map(({ cause }) => [cause?.findings[0]?.text, cause?.mistake])).toEqual([
+      [expect.stringContaining('stock has no route for `GET /nothing`'), undefined],
+      [expect.stringContaining('`TimeoutError`'), undefined],
+    ])
+  })
+
+  it('[G41] is the exception that made the server give up while it was starting', async () => {
+    const { said } = await graded('@app.on_event("startup")\ndef start(): PRICES["tea"]\n', ['/'])
+    expect(said[0]).toContain("orders raised an exception at orders/main.py:11: `KeyError: 'tea'`")
   })
 })

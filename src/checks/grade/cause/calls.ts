@@ -86,22 +86,25 @@ export function failedCall(scene: Scene): Found | undefined {
   const failed = scene.calls.flatMap((call) => {
     const { request, outcome } = call
     const isFailed = outcome !== undefined && (statusOf(call) === 0 || statusOf(call) >= 400)
-    const line = isFailed && request.request === undefined ? callerOf(scene, call) : undefined
+    const isInjected = outcome?.kind === 'http.response' && outcome.fault !== undefined
+    const line = isFailed && !isInjected && request.request === undefined ? callerOf(scene, call) : undefined
     if (!line) return []
     const rejection = rejectionOf(scene, call)
     return rejection || scene.concerns(originOf(request)) ? [{ call, line, rejection }] : []
   })
-  // Without a request to go by, an error response may well be what the check has asked for.
-  const one = failed.find(({ rejection }) => rejection) ?? (scene.call && failed.at(-1))
+  // Unless the check's own request has failed, an error response may well be what it has asked for.
+  const one =
+    failed.find(({ rejection }) => rejection) ?? (scene.call && statusOf(scene.call) >= 400 ? failed.at(-1) : undefined)
   if (!one) return undefined
   const { call, line, rejection } = one
   const { from, to } = call.request
   const sent = `At ${placeText(line)}, ${sources.serviceOf(from)} sent ${requestText(call)} to ${sources.serviceOf(to)}`
   const text = `${sent}, and got ${outcomeText(call, rejection !== undefined)}.${rejection ? ` ${rejection.text}` : ''}`
   // A caller that passes on invalid input gets a 422 by design.
-  const isWrong =
-    rejection &&
-    (statusOf(call) !== 422 || !scene.isStatusWanted || !scene.calls.some((one) => isFor(one, originOf(call.request))))
+  const parent = scene.calls.find((one) => isFor(one, originOf(call.request)))?.request
+  // So does a proxy get a 404 or a 405.
+  const isPassedOn = parent?.method === call.request.method && parent.path.endsWith(call.request.path)
+  const isWrong = rejection && !isPassedOn && (statusOf(call) !== 422 || !scene.isStatusWanted || !parent)
   const finding = found(text, [line, ...(rejection?.code.slice(0, 2) ?? [])])
   return {
     ...finding,
@@ -111,7 +114,6 @@ export function failedCall(scene: Scene): Found | undefined {
 
 function outcomeText({ outcome }: Call, isExplained: boolean): string {
   if (outcome?.kind !== 'http.response') return `no response: ${outcome?.error}`
-  if (outcome.fault !== undefined) return `${outcome.status} from a fault that the check had injected`
   const body = outcome.body.text.trim().replace(/[\s`]+/g, ' ')
   if (isExplained || body === '') return String(outcome.status)
   return `${outcome.status} \`${body.length > QUOTED ? `${body.slice(0, QUOTED - 1)}\u2026` : body}\``

@@ -54,8 +54,10 @@ export function blockedLoop(scene: Scene): Found | undefined {
   if (!longest) return undefined
   const line = scene.sources.at(longest)!
   const service = scene.sources.serviceOf(longest.process)
-  return found(
+  const finding = found(
     `${placeText(line)} blocked the event loop for ${((longest.t - longest.since) / SECOND).toFixed(2)} s (${longest.what}). Meanwhile ${service} could do nothing else.`,
     [line],
   )
+  const isWrong = scene.sources.isNew(line) && (!scene.isDisturbed || /\btime\.sleep\(/.test(line.text))
+  return { ...finding, ...(isWrong && { mistake: `blocked ${placeText(line)}` }) }
 }

@@ -20,6 +20,8 @@ interface Raised extends Origin {
 const TYPOS = /^(NameError|UnboundLocalError|ImportError|ModuleNotFoundError|SyntaxError|IndentationError)$/
 /** These come from the code, not from the network or a fault. */
 const SLIPS = /^(AttributeError|TypeError|ProgrammingError|Undefined(Column|Table|Function)(Error)?|RecursionError)$/
+/** These may come from a slow or failing service, which is what many lessons are about. */
+const OF_NETWORK = /Timeout|Connect|Protocol|ReadError|WriteError|Integrity/
 const LONGEST = 300
 
 const isSlip = ({ type }: Raised): boolean => TYPOS.test(type) || SLIPS.test(type)
@@ -37,7 +39,7 @@ export function exception(scene: Scene): Found | undefined {
   const { type, message, lines, variables, fate } = best
   const place = placeText(lines[0]!)
   const service = scene.sources.serviceOf(best.process)
-  const when = scene.concerns(best) ? '' : 'Apart from this request, '
+  const when = scene.concerns(best) || scene.isMeanwhile(best) ? '' : 'Apart from this request, '
   const then = { raised: '', caught: ', and caught it', task: ', which ended its task' }[fate]
   const finding = found(
     `${when}${service} raised an exception at ${place}${then}: \`${message.replaceAll('`', "'")}\``,
@@ -56,6 +58,7 @@ export function exception(scene: Scene): Found | undefined {
 function isMistake(scene: Scene, one: Raised): boolean {
   const { sources } = scene
   if (TYPOS.test(one.type)) return true
+  if (OF_NETWORK.test(one.type)) return false
   if (/^\s*(raise|assert)\b|raise_for_status/.test(one.lines[0]!.text)) return false
   const isHarmful = scene.call && statusOf(scene.call) >= 500 && scene.concerns(one) && !scene.isStatusWanted
   if (one.fate === 'caught' && (!isHarmful || scene.isDisturbed)) return false
@@ -110,7 +113,7 @@ function fateOf(scene: Scene, last: ObservationOf<'raise' | 'escape'>, isPrinted
   if (last.kind === 'escape') {
     if (last.endsTask) return 'task'
     const call = scene.calls.find((one) => isFor(one, last))
-    return call === undefined || statusOf(call) === 500 ? 'raised' : null
+    return call && statusOf(call) === 500 ? 'raised' : null
   }
   const { call, isDisturbed } = scene
   if (call && statusOf(call) >= 500 && scene.concerns(last) && !isDisturbed) return 'caught'

@@ -14,6 +14,8 @@ interface Printed {
 const FRAME = /^[\s|]*File "([^"]+)", line (\d+)/
 /** In a group of exceptions, the line that names one is indented like the frames. */
 const IN_GROUP = /^\s*\| ([\w.]+(:.*)?)$/
+/** Lambda ends a request on the same line as the exception. */
+const OF_LAMBDA = /END RequestId: .*/
 
 export function tracebacksIn(log: readonly LabEvent[]): Printed[] {
   const all: Printed[] = []
@@ -27,7 +29,8 @@ export function tracebacksIn(log: readonly LabEvent[]): Printed[] {
     stream.rest = lines.pop()!
     for (const line of lines) {
       const { state, printed } = stream
-      if (opensTraceback(line)) {
+      // uvicorn logs a failed start after its level.
+      if (opensTraceback(line.replace(/^ERROR: +/, ''))) {
         if (state === 'chain' && printed) all.splice(all.lastIndexOf(printed), 1)
         all.push((stream.printed = { event, exception: '', frames: [] }))
         stream.state = 'frames'
@@ -37,7 +40,9 @@ export function tracebacksIn(log: readonly LabEvent[]): Printed[] {
       if (state !== 'frames' || !printed) continue
       const [, file, number] = FRAME.exec(line) ?? []
       if (file) printed.frames.push({ file, line: Number(number) })
-      else printed.exception ||= stream.state === 'named' ? line.trim() : (IN_GROUP.exec(line)?.[1] ?? '')
+      else
+        printed.exception ||=
+          stream.state === 'named' ? line.replace(OF_LAMBDA, '').trim() : (IN_GROUP.exec(line)?.[1] ?? '')
     }
   }
   return all.filter(({ exception }) => exception !== '' && !/^(Base)?ExceptionGroup/.test(exception))

@@ -15,7 +15,7 @@ export interface Replayed {
 
 /**
  * [G40] Repeats a check's commands in a fresh world whose programs report what they do. The check's own run is never
- * observed, because observing takes processor time, which some labs turn into virtual time. Returns null if the
+ * observed, because observing moves objects in memory and upsets the count of processor time. Returns null if the
  * requests have other outcomes than they had, because the replay then says nothing about the failure.
  */
 export async function replay(

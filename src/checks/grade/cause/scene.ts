@@ -54,6 +54,8 @@ export class Scene {
   /** Whether the check has broken something itself, so that errors are to be expected. */
   readonly isDisturbed: boolean
   readonly #message: string
+  /** The request went to a function, whose platform passes it on, and no other was under way. */
+  readonly #isRelayed: boolean
 
   constructor(
     sources: Sources,
@@ -69,6 +71,13 @@ export class Scene {
     this.calls = callsIn(log)
     this.call = request === undefined ? undefined : this.calls.find((call) => call.request.request === request)
     this.tree = this.call ? this.treeOf(this.call) : []
+    const { call } = this
+    const overlaps = ({ request: other, outcome }: Call): boolean =>
+      other.request !== undefined &&
+      other.seq < (call!.outcome?.seq ?? Infinity) &&
+      (outcome?.seq ?? Infinity) > call!.request.seq
+    this.#isRelayed =
+      call !== undefined && sources.isPlatform(call.request.to) && this.calls.filter(overlaps).length === 1
   }
 
   events<K extends EventKind>(kind: K): EventOf<K>[] {
@@ -83,6 +92,7 @@ export class Scene {
 
   /** Whether something was done for the request that the failure is about. Without such a request, everything counts. */
   concerns(origin: Origin): boolean {
+    if (this.#isRelayed) return this.isMeanwhile(origin)
     return this.call === undefined || this.tree.some((call) => isFor(call, origin))
   }
 
@@ -100,7 +110,8 @@ export class Scene {
   }
 
   observedFor(call: Call): Observation[] {
-    return this.observations.filter((one) => isFor(call, one))
+    const isRelayed = this.#isRelayed && call === this.call
+    return this.observations.filter((one) => (isRelayed ? this.isMeanwhile(one) : isFor(call, one)))
   }
 }
 

@@ -37,6 +37,12 @@ export class Sources {
     return this.#services.get(process) ?? process
   }
 
+  /** Whether a process passes requests on to serverless functions. */
+  isPlatform(process: string): boolean {
+    const service = this.#run.lab.services.find(({ name }) => name === this.serviceOf(process))
+    return Boolean(service?.function ?? service?.gateway)
+  }
+
   /** Whether any file differs from the starter's. */
   get isEdited(): boolean {
     const { files } = this.#run
@@ -49,7 +55,13 @@ export class Sources {
     const key = `${name} ${place.file}`
     if (!this.#paths.has(key)) {
       const service = this.#run.lab.services.find((one) => one.name === name)
-      const path = service && place.file && workspacePath(copiesOf(service), place.file, Object.keys(this.#run.files))
+      const mounted = (service?.volumes ?? [])
+        .filter((volume) => volume.name.startsWith('./'))
+        .map((volume) => ({ from: volume.name.slice(2), to: volume.target }))
+      const path =
+        service &&
+        place.file &&
+        workspacePath([...copiesOf(service), ...mounted], place.file, Object.keys(this.#run.files))
       this.#paths.set(key, path || null)
     }
     const file = this.#paths.get(key)
