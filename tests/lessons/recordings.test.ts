@@ -34,6 +34,21 @@ def pytest_pyfunc_call():
 `
 const CONFTEST = 'checks/conftest.py'
 
+/** [DB3] One step into another service for each way to get there, besides plain HTTP. */
+const LINKS: Record<string, string[]> = {
+  '02-one-to-many/14-grpc': [
+    'till: item = await stock.GetItem(stock_pb2.ItemRequest(name=name)) -> stock: warehouse = warehouse_of(request)',
+  ],
+  '03-event-driven/03-dead-letters': [
+    'mailer: await app.state.channel.default_exchange.publish(message, routing_key=queue) -> mailer: try:',
+  ],
+  '03-event-driven/04-outbox': [
+    'orders: await producer.send_and_wait( -> shipping: await asyncio.to_thread(pack, json.loads(message.value))',
+  ],
+  '06-serverless/01-functions': ['http.request -> orders-1: order = table.load(order_id)'],
+  '06-serverless/02-at-least-once': ['bus.deliver -> Packer-1: failures = []'],
+}
+
 const ids = fs
   .globSync('*/*/lesson.md', { cwd: path.join(ROOT, 'lessons') })
   .map((file) => path.dirname(file).replaceAll(path.sep, '/'))
@@ -58,14 +73,28 @@ describe('[DB1] with the recorder, a solution does what it does without', () => 
     }
     // A lesson without such a check still has a lab that starts.
     if (logs.length === 0) logs.push((await play(runtime, run, [], 20, world)).events)
+    const links = new Set<string>()
+    let steps = 0
     for (const events of logs) {
       const { seed } = events.find((event) => event.kind === 'run.start')!
       const seq = events.findLast(({ kind }) => kind === 'http.response')?.seq ?? events.length - 1
       // `record` rejects if the replay's log has another hash.
       const window = windowAround(events, seq, events.at(-1)!.t)
-      const { recording } = await record(runtime, { run: { ...run, seed }, events }, window, world)
+      const { recording, timeline, where } = await record(runtime, { run: { ...run, seed }, events }, window, world)
       expect(recording.gaps.filter(({ reason }) => reason === 'diverged')).toEqual([])
-      expect(recording.steps.length).toBeGreaterThan(0)
+      steps += recording.steps.length
+      for (const cause of timeline.causes) {
+        const [first] = timeline.stepsOf(cause)
+        const { parent } = timeline.frameOf(first!)
+        links.add(`${parent < 0 ? cause.kind : where(parent)} -> ${where(first)}`)
+      }
     }
+    expect(steps).toBeGreaterThan(0)
+    // RabbitMQ's consumer there takes messages in two places, and nowhere else.
+    if (id === '03-event-driven/03-dead-letters')
+      expect([...links].filter((link) => !/^http|-> (post: |mailer: (try|if message is None):$)/.test(link))).toEqual(
+        [],
+      )
+    expect([...links]).toEqual(expect.arrayContaining(LINKS[id] ?? []))
   })
 })

@@ -16,6 +16,9 @@ export interface Frame {
 
 type Request = EventOf<'http.request'>
 
+/** A message that was delivered longer ago (ns) than this before the first step was handled before the recording. */
+const ON_ITS_WAY = 100e6
+
 /**
  * [DB3] Arranges the calls of all services as trees: a handler lies below the line that sent its request, and a
  * consumer below the line that published its message. Returns the frames in the order of their first steps.
@@ -30,19 +33,22 @@ export function framesOf(recording: Recording, events: readonly LabEvent[]): Fra
 
   const recorded = new Set(recording.calls.map(({ process }) => process))
   const produced = new Map<string, EventOf<'bus.produce'>>()
-  const received = new Set<number>()
+  const received = new Set<number | string>()
   const since = recording.steps[0]?.t ?? Infinity
   for (const event of events) {
-    if (event.kind === 'bus.produce') produced.set(`${event.process} ${event.message}`, event)
+    // A dead-lettered message goes on under another number, as on its way through a queue for retries.
+    const dead = event.kind === 'bus.dead' && produced.get(`${event.process} ${event.message}`)
+    if (dead) produced.set(`${event.process} ${event.as}`, dead)
+    if (event.kind === 'bus.produce' && (event.from !== '' || !produced.has(`${event.process} ${event.message}`)))
+      produced.set(`${event.process} ${event.message}`, event)
     if (event.kind === 'http.request' && event.t >= since && !recorded.has(event.to))
       invocations.claim(event, senders.of(event))
-    if (event.kind !== 'bus.deliver') continue
+    if (event.kind !== 'bus.deliver' || event.t < since - ON_ITS_WAY) continue
     const message = produced.get(`${event.process} ${event.message}`)
     const parent = message ? senders.of(message) : -1
     if (!recorded.has(event.to)) invocations.claim(event, parent)
     const first = message && receiverOf(recording, event, message, received)
     if (first === undefined) continue
-    received.add(first)
     Object.assign(cutAt(first, recording, frames), { parent: parent < first ? parent : -1, cause: event })
   }
   return frames.sort((a, b) => a.steps[0]! - b.steps[0]!)
