@@ -52,6 +52,8 @@ export interface ProcessLimits {
    * The most work between two turns of the event loop, in ticks of a tight loop (see Instance.onTick), about 2 µs each.
    */
   ticks: number
+  /** The program is known not to wait by reading a clock, however much it works and reads one. */
+  neverSpins?: boolean
   /** The most requests that it may send with `call`. */
   calls?: number
 }
@@ -614,11 +616,12 @@ export class PyodideProcess implements Process {
   // ----------------------------------------------------------------------------------
   private tick(inC: boolean): boolean {
     const { processor } = this
-    const { ticks } = this.options.limits
+    const { ticks, neverSpins } = this.options.limits
     processor.tick(inC)
     if (processor.work > ticks + LAST_WORDS) this.trap()
     // The judge is not checked for spinning: its clock is the world's, which stands still while it computes.
-    return processor.isOver(ticks) || (!this.options.call && this.stacks.host.switches && processor.interruptSpin())
+    const maySpin = !this.options.call && !neverSpins && this.stacks.host.switches
+    return processor.isOver(ticks) || (maySpin && processor.interruptSpin())
   }
 
   /** Ends a program that ignores its interruption: removes its functions, so that the next call traps. */

@@ -15,6 +15,9 @@ export interface ReplayDeps {
 /** The ticks for a step that was stopped as an endless loop in the run: enough to record the loop's first rounds. */
 const TICKS_OF_STUCK = 150_000
 
+/** The longest (ns) that a process pauses because it spins. */
+const AFTER_SPINNING = 2e6
+
 /** Returns false to end the replay. `isSame`: the process has done what it did in the run. */
 type Listener = (turn: Turn, outputs: ProcessOutput[], isSame: boolean) => boolean
 
@@ -42,6 +45,8 @@ export async function replayProcess(
     for (const turn of life.turns) {
       const isStuck = turn.result.outputs.some((output) => output.kind === 'problem' && output.code === 'stuck')
       limits.ticks = isStuck ? TICKS_OF_STUCK : 2 * LIMITS.ticks
+      // The recorder's own work must not look like a busy wait. After a real one, the process wakes up very soon.
+      limits.neverSpins = (turn.result.deadline ?? Infinity) - turn.given[0] > AFTER_SPINNING
       const { outputs } = await process.step(...turn.given)
       const isSame = isStuck || conduct(outputs) === conduct(turn.result.outputs)
       if (!listener(turn, outputs, isSame) || !isSame) return
