@@ -15,8 +15,8 @@ export const recordRequestSchema = z.object({
   /** The virtual time to record. It may reach beyond the events that the sender has seen. */
   since: z.number(),
   until: z.number(),
-  /** The paths of the workspace that the learner may see. No other file is recorded. */
-  visible: z.array(z.string()),
+  /** Files of the run that the learner may not see. No process that has one is recorded. */
+  hidden: z.array(z.string()),
 })
 export type RecordRequest = z.infer<typeof recordRequestSchema>
 

@@ -59,6 +59,10 @@ test('[L3] a link to a moment after a fault reaches the same event in a fresh br
   await other.goto(link)
   await expect(banner(other)).toContainText('This is an exact replay', SLOW)
   expect(await factsOf(other)).toBe(told)
+  // [DB1] The receiver can debug the sender's code.
+  await details(other).getByRole('button', { name: 'Debug' }).click()
+  await expect(other.getByText(/^This line raises ReadTimeout/)).toBeVisible(SLOW)
+  await other.keyboard.press('Shift+F5')
   await expect(code(other)).toContainText('# shared')
   await typeAtStart(other, '# scribble')
   await expect(code(other)).not.toContainText('# scribble')

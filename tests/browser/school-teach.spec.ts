@@ -152,6 +152,9 @@ test('[SC22] [SC23] [SC24] [SC25] an instructor finds who is stuck, replays the 
   await expect(owner.getByRole('tab', { name: /^(Requests|Events)/, selected: true })).toBeVisible()
   await expect(code(owner)).toContainText('my own words')
   await review(owner, 'replay')
+  // [DB1] The request matched no route, and the debugger says so.
+  await owner.getByRole('button', { name: 'Debug', exact: true }).first().click()
+  await expect(owner.getByText('No line of your code ran for this')).toBeVisible(SLOW)
   await banner.getByRole('link', { name: 'Back to the class' }).click()
 
   await tab('Dates')

@@ -31,7 +31,7 @@ describe('an order through three services and a broker', () => {
       post(12, `${url}/tea`, 'a'),
       post(12, `${url}/tea`, 'b'),
     ]
-    played = await play(runtime, runOf(SHOP), orders)
+    played = await play(runtime, runOf({ ...SHOP, 'stock/secret.json': '[42]' }), orders)
     shop = await record(runtime, played)
   })
   const entry = (id: string) => shop.timeline.entryOf(seqOf(played.events, id))!
@@ -109,8 +109,8 @@ describe('an order through three services and a broker', () => {
     expect(await texts({ ...line, line: 14, expression: 'STOCK.clear()' })).toEqual(['None', true])
   })
 
-  it('[DB8] records only the files that the learner may see', async () => {
-    const { recording } = await record(runtime, played, { visible: ['orders/main.py'] })
+  it('[DB8] records no process that has a hidden file', async () => {
+    const { recording } = await record(runtime, played, { hidden: ['stock/secret.json', 'mails/main.py'] })
     expect(recording.sources.map(({ path }) => path)).toEqual(['orders/main.py'])
     expect(new Set(recording.calls.map(({ process }) => process))).toEqual(new Set(['orders']))
   })

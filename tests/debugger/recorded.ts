@@ -48,7 +48,7 @@ export function requestFor(
     hash: log.hash(),
     since: 0,
     until: events.at(-1)!.t,
-    visible: Object.keys(run.files),
+    hidden: [],
     ...more,
   }
 }

@@ -34,7 +34,7 @@ TELLING = {
 
 class Value(TypedDict):
     text: str
-    items: NotRequired[list[tuple[str, "Value"]]]
+    items: NotRequired[list[tuple[str, Value]]]
     # How many items are left out.
     more: NotRequired[int]
 

@@ -9,7 +9,7 @@ import { outOfReach } from './run/failures.ts'
 import { commandsOf } from './run/past-run.ts'
 import type { LogSource } from './ui.ts'
 
-export type DebugState =
+type DebugState =
   | { status: 'recording' }
   | { status: 'failed'; detail: string }
   /** `step` is undefined if the event has run none of the learner's code. */
@@ -49,7 +49,8 @@ function runOf({ run, checks }: LessonStores, source: LogSource, seq: number) {
 
 /** [DB1] Replays the run of an event with a recorder, and moves through the result. */
 export function openDebugSession(stores: LessonStores, source: LogSource, seq: number): DebugSession {
-  const { ui, run, workspace } = stores
+  const { ui, run, lesson, sitting } = stores
+  const { files } = stores.workspace.getState()
   const { ports, lessonId } = run.getState().replays
   const { request: began, events, end } = runOf(stores, source, seq)
   const store = createStore<DebugState>()(() => ({ status: 'recording' }))
@@ -63,7 +64,7 @@ export function openDebugSession(stores: LessonStores, source: LogSource, seq: n
       ...window,
       run: { ...base, seed: first.kind === 'run.start' ? first.seed : base.seed, commands: commandsOf(replayed) },
       hash: await (await ports.links!()).hashLog(replayed, replayed.length),
-      visible: Object.keys(workspace.getState().files),
+      hidden: sitting ? Object.keys(base.files).filter((path) => !(path in lesson.start || path in files)) : [],
     }
     const recording = await ports.runtime.record!(request, cancelling.signal, await ports.loadWorld(lessonId))
     if (recording === null || cancelling.signal.aborted) return

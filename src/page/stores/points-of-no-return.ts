@@ -11,7 +11,7 @@ export type PointOfNoReturnSearch =
 
 type Check = Pick<CheckResult, 'id' | 'seed'>
 /** The checked files and lesson. The search runs the same check again. */
-export interface Checked {
+interface Checked {
   request: CheckRequest
   lessonId: string
 }

@@ -16,7 +16,7 @@ export function readValue(json: string): Value {
   }
 }
 
-export interface Variable {
+interface Variable {
   name: string
   isGlobal: boolean
   value: Value

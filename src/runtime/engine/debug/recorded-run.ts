@@ -4,6 +4,7 @@ import { readNote } from './notes.ts'
 import { RecordingBuilder, type Origin } from './recording-builder.ts'
 import { replayProcess, type ReplayDeps } from './replay-process.ts'
 import { makeTape, type CreateWorld, type Life, type Tape } from './tape.ts'
+import { groupBy } from '../../../lib/group-by.ts'
 
 /** A recording, with what is needed to evaluate expressions in it. */
 export class RecordedRun {
@@ -29,8 +30,8 @@ export class RecordedRun {
 
   /** The hash of a log does not cover the code, so the files are compared too. */
   isOf(request: RecordRequest): boolean {
-    const keyOf = ({ hash, since, until, visible, run }: RecordRequest): string =>
-      JSON.stringify([hash, since, until, visible, run.files])
+    const keyOf = ({ hash, since, until, hidden, run }: RecordRequest): string =>
+      JSON.stringify([hash, since, until, hidden, run.files])
     return keyOf(request) === keyOf(this.#request)
   }
 
@@ -42,7 +43,7 @@ export class RecordedRun {
         ? i === probe.step
         : steps[i]!.line === probe.line && calls[steps[i]!.call]!.source === probe.source
     const probed: Probed = { values: [], hasDiverged: false }
-    const byLife = Map.groupBy([...steps.keys()].filter(isProbed), (i) => this.#origins[i]!.life)
+    const byLife = groupBy([...steps.keys()].filter(isProbed), (i) => this.#origins[i]!.life)
     for (const [life, indexes] of byLife) {
       const { expression } = probe
       const { path } = sources[calls[steps[indexes[0]!]!.call]!.source]!
@@ -62,7 +63,7 @@ export class RecordedRun {
     probed: Probed,
   ): Promise<void> {
     const { steps } = this.recording
-    const waiting = Map.groupBy(indexes, (i) => this.#origins[i]!.number)
+    const waiting = groupBy(indexes, (i) => this.#origins[i]!.number)
     const last = steps[indexes.at(-1)!]!.t
     await replayProcess({ tape: this.#tape, life, request: this.#request, probe }, deps, ({ t }, outputs, isSame) => {
       for (const output of outputs) {

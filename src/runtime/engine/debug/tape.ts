@@ -20,7 +20,7 @@ export interface Turn {
 export interface Life {
   spec: ProcessSpec
   turns: Turn[]
-  /** Its Python files that the learner may see, by their paths in the container. */
+  /** The project's Python files that it has, by their paths in the container. */
   sources: Map<string, { path: string; text: string }>
   /** The log's number of each connection, by the process's own. */
   conns: Map<number, number>
@@ -51,7 +51,7 @@ export async function makeTape(
 ): Promise<Tape | null> {
   const tape: Tape = { lives: [], later: [] }
   const seen = new Log()
-  const visible = request.visible.filter((path) => path.endsWith('.py'))
+  const hidden = new Set<unknown>(request.hidden.map((path) => request.run.files[path]))
   let order = 0
 
   const tap = (spec: ProcessSpec, process: Process): Process => {
@@ -59,12 +59,10 @@ export async function makeTape(
     const life: Life = { spec, turns: [], sources: new Map(before?.sources), conns: new Map() }
     tape.lives.push(life)
     const addSource = (file: string, text: string): void => {
-      const path = likeliest(
-        file,
-        spec.name,
-        visible.filter((one) => world.state.files[one] === text),
-      )
-      if (path !== undefined && file.endsWith('.py')) life.sources.set(file, { path, text })
+      if (!file.endsWith('.py')) return
+      const { files } = world.state
+      const path = likeliest(file, spec.name, Object.keys(files).filter((one) => files[one] === text))
+      if (path !== undefined) life.sources.set(file, { path, text })
     }
     for (const [file, text] of Object.entries(textsOf(spec.files))) addSource(file, text)
     const step: Process['step'] = (...given) => {
@@ -95,7 +93,8 @@ export async function makeTape(
       ...factory,
       create(spec) {
         const made = factory.create(spec)
-        if (spec.server !== undefined) return made
+        // An expression could read any file of its container.
+        if (spec.server !== undefined || Object.values(spec.files).some((text) => hidden.has(text))) return made
         return made instanceof Promise ? made.then((process) => tap(spec, process)) : tap(spec, made)
       },
     }),

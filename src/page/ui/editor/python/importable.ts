@@ -3,7 +3,7 @@ import type { ImportRoot } from './settings.ts'
 
 /** The groups into which imports are sorted. */
 export const ORIGINS = ['standard', 'package', 'project'] as const
-export type Origin = (typeof ORIGINS)[number]
+type Origin = (typeof ORIGINS)[number]
 
 /** `from module import name`, or `import name` if `module` is null. */
 export interface Importable {
