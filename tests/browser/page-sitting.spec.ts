@@ -29,11 +29,26 @@ const running = (page: Page) => expect(button(page, 'Hand in…')).toBeEnabled(L
 
 async function begin(page: Page, id: string, seed: number): Promise<void> {
   await page.goto(`./#/lesson/${id}`)
-  await button(page, 'To the sitting').click()
+  await button(page, id === DRILL ? 'Start the drill…' : 'Start the exam…').click()
   await page.getByLabel(/^Seed/).fill(String(seed))
   await button(page, 'Begin').click()
   await running(page)
 }
+
+test('[U61] a drill keeps its help: the platform, the meaning of task=1, and the hints', async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await begin(page, DRILL, 7)
+  await page.getByRole('tab', { name: 'Help' }).click()
+  const help = page.getByRole('article', { name: 'Help' })
+  await expect(help).toContainText('The platform makes three promises')
+  await expect(help).toContainText('task=1 marks one who is involved')
+  await expect(help).toContainText('Separately, you earn 2 points if at most 40 ordinary customers are let down')
+  await help.getByText('I do not know where to start').click()
+  await expect(help.getByText(/^Did the customer wait/)).toBeVisible()
+  await help.getByRole('link', { name: 'the logs' }).click()
+  await expect(page.getByRole('tab', { name: /^Logs/, selected: true })).toBeVisible()
+  expect(await violations(page)).toEqual([])
+})
 
 async function nextMail(page: Page, { mail }: Plan['tasks'][number]): Promise<void> {
   const subject = page.getByRole('heading', { name: mail.subject, exact: true })

@@ -73,7 +73,7 @@ async function play(page: Page, id: string, witness: Witness): Promise<void> {
 
 async function beginSitting(page: Page, witness: Witness): Promise<void> {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
-  await button('To the sitting').click()
+  await page.getByRole('button', { name: /^Start the (drill|exam)…$/ }).click()
   await page.getByLabel(/^Seed/).fill('7')
   await button('Begin').click()
   await expect(button('Hand in…')).toBeEnabled({ timeout: 3 * SLOW.timeout })

@@ -9,12 +9,12 @@ import styles from './CheckBar.module.css'
  */
 export function SitBar() {
   const command = useCommand()
-  const { id, minutes } = useLesson()
+  const { id, minutes, sitting } = useLesson()
   const best = useProgress((progress) => progress.byLesson[id])
   return (
     <div className={styles.bar}>
       <Button variant="primary" onPress={() => command('sit')}>
-        To the sitting
+        Start the {sitting?.count === 1 ? 'drill' : 'exam'}…
       </Button>
       <div className={styles.outcome}>
         {best?.total ? `Your best: ${best.points} of ${best.pointsMax}` : `${minutes} minutes`}

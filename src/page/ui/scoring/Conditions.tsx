@@ -11,6 +11,7 @@ import { Button } from '../design/index.ts'
 import { Message } from '../pages/Message.tsx'
 import { TextField } from '../panels/parts/fields.tsx'
 import { Prerequisites } from './Prerequisites.tsx'
+import { separateMarks } from './separate-marks.ts'
 import styles from './sitting.module.css'
 
 /** `children`: what there is to say about the last sitting. */
@@ -61,6 +62,7 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
           Your edits count once you deploy them.
         </li>
         <li>{pauseWords(rules.pause)}</li>
+        <li>{separateMarks(rules)}</li>
         {day === undefined && (
           <li>
             You pass with {pointsToPass(rules)} of {lesson.points} points, if everything that worked before still works.

@@ -4,6 +4,7 @@ import { Notice } from '../workbench/Notice.tsx'
 import { PANE } from '../workbench/panes.ts'
 import { Deployments } from './Deployments.tsx'
 import { HandInBar } from './HandInBar.tsx'
+import { Help } from './Help.tsx'
 import { Mailbox, MailToasts } from './Mailbox.tsx'
 import { ReportForm } from './Report.tsx'
 import { Result } from './Result.tsx'
@@ -11,7 +12,7 @@ import { SittingClock } from './SittingClock.tsx'
 import { useSitting } from './use-sitting.ts'
 import styles from '../scoring/sitting.module.css'
 
-type Tab = 'result' | 'mails' | 'deployments' | 'report'
+type Tab = 'result' | 'mails' | 'deployments' | 'report' | 'help'
 
 /** Takes the place of a lesson's text: the clock, the mailbox, and in the end the result. */
 export function SittingPane() {
@@ -27,6 +28,7 @@ export function SittingPane() {
     { id: 'mails', title: 'Emails', content: <Mailbox /> },
     { id: 'deployments', title: 'Deployments', content: <Deployments /> },
     ...(hasReport && !result ? [{ id: 'report' as const, title: 'Report', content: <ReportForm /> }] : []),
+    { id: 'help', title: 'Help', content: <Help /> },
   ]
   return (
     <section className={styles.pane} aria-label="Sitting" tabIndex={-1} {...{ [PANE]: 'prose' }}>

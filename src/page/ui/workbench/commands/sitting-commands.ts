@@ -16,7 +16,7 @@ export function inSitting(commands: Command[], { lesson, sitting, run }: LessonS
     return [
       {
         id: 'sit',
-        title: 'Go to the sitting',
+        title: `Start the ${lesson.sitting.count === 1 ? 'drill' : 'exam'}…`,
         group: 'Lab',
         keys: 'Ctrl+Enter',
         run: () => page.goTo(`/sitting/${lesson.id}`),
