@@ -47,6 +47,10 @@ const projectSchema = z.object({
   view: z.object({ panel: z.string().check(z.maxLength(40)), isPast: z.boolean() }),
 })
 
+/** The most characters of each text that describes a failure. */
+export const LONGEST_FAILURE = 600
+const failureText = z.string().check(z.maxLength(LONGEST_FAILURE))
+
 export const runLinkSchema = z.object({
   /** The lesson's id, such as 04-resilience/01-timeouts. */
   lesson: lessonIdSchema,
@@ -72,6 +76,8 @@ export const runLinkSchema = z.object({
   until: z.number().check(z.minimum(0), z.maximum(DEFAULT_LIMITS.virtualTime)),
   /** If absent: the end of the run. */
   moment: z.optional(momentSchema),
+  /** What "Find what breaks" has found in this run: what went wrong, and what was done to the lab. */
+  failure: z.optional(z.object({ title: failureText, story: failureText })),
   /** Only in a link from the playground. Without a moment, such a link holds no run. */
   project: z.optional(projectSchema),
 })

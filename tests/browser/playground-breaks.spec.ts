@@ -39,6 +39,26 @@ test('[PG19] [PG20] a planted bug is found, opened, fixed, and then not found', 
   await expect(section.getByRole('button', { name: 'Search longer' })).toBeVisible()
 })
 
+test('[U62] a link to a failure opens at it, and says what broke', async ({ page, context }) => {
+  test.setTimeout(400_000)
+  const section = await openShop(page)
+  await section.getByRole('button', { name: 'Find what breaks' }).click()
+  await expect(page.getByText('orders raised an exception')).toBeVisible(SEARCH)
+  // However far down the list a failure is, it must not make the whole page scroll.
+  await page.setViewportSize({ width: 1280, height: 500 })
+  await section.evaluate((element) => element.style.setProperty('padding-top', '1000px'))
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(500)
+  await page.setViewportSize(LAPTOP)
+
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.keyboard.press('Alt+l')
+  await expect(page.getByText(/^Link copied/)).toBeVisible()
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()))
+  const banner = page.getByRole('region', { name: 'Shared run' })
+  await expect(banner).toContainText('What broke, according to the link: “POST /orders got 500 Internal Server Error.')
+  await expect(banner).toContainText('This is an exact replay', SLOW)
+})
+
 test('[PG18] a new check passes without points, and mistakes in it are explained', async ({ page }) => {
   test.setTimeout(400_000)
   const section = await openShop(page)

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Layout } from '../../contract/workbench.ts'
-import type { Ns, PanelId } from './contract.ts'
+import type { LabEvent, Ns, PanelId, RunLink } from './contract.ts'
 import type { LeftRun } from './run/left-run.ts'
 import type { SourceLine } from '../../contract/process.ts'
 
@@ -44,6 +44,8 @@ export interface UiState {
   source: LogSource
   /** The selected event. */
   selectedSeq: number | null
+  /** The failure that "Find what breaks" has opened last: its event, the end of its recording, and its words. */
+  found?: { event: LabEvent; until: Ns; failure: NonNullable<RunLink['failure']> } | undefined
   selectedProcess: string | null
   /** The filter of the logs as typed, and the request whose entries they show; null for all. */
   logFilter: string

@@ -63,7 +63,7 @@ async function openProject(files: Record<string, string> = FILES) {
         { ...ends, kind: 'http.response', request: id, status, headers: [], body: { text: '', size: 0 } },
       )
   }
-  return { ...stores, runtime, breaks, swarmOf, search, sendOrder }
+  return { ...stores, app, runtime, breaks, swarmOf, search, sendOrder }
 }
 
 describe('[PG18] a new check', () => {
@@ -145,6 +145,27 @@ describe('[PG20] a failure', () => {
 
     await run.getState().start()
     expect(run.getState().status).toBe('running')
+  })
+
+  it('[U62] is named in a link, which opens at it until the run has gone on', async () => {
+    const { app, search, runtime, run, ui, share } = await openProject()
+    ;(await search()).news({ kind: 'found', finding: FINDING, isShortest: true })
+    await vi.waitUntil(() => run.getState().pace.mode === 'until', { interval: 1 })
+    const exit = { kind: 'process.exit', process: 'orders', code: 1, cause: 'error', detail: '' } as const
+    runtime.last().emit({ ...exit, t: 7 }, { ...exit, t: 8 })
+    runtime.last().clock(9, { mode: 'paused' })
+    await settle()
+    ui.getState().backToNow()
+    const linked = async () => app.readLink((await share()).replace('/run/', ''))
+    expect(await linked()).toMatchObject({
+      failure: { title: FINDING.title, story: FINDING.story },
+      moment: { seq: 0 },
+      project: { view: { isPast: true } },
+    })
+
+    runtime.last().clock(20, { mode: 'paused' })
+    const later = await linked()
+    expect([later.failure, later.moment?.seq]).toEqual([undefined, 1])
   })
 
   it('does not replace the run of a learner who has gone on editing, and is tried again on the new code', async () => {

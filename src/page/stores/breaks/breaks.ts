@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla'
+import { LONGEST_FAILURE } from '../../../contract/link.ts'
 import type { Finding, Scenario, SwarmNews, SwarmTask } from '../../../contract/swarm.ts'
 import { messageOf } from '../../../lib/error-message.ts'
 import type { ChecksInputs } from '../checks.ts'
@@ -172,7 +173,12 @@ export function createBreaks(
 
       async open(cause) {
         const found = foundBy(cause)
-        if (found) await showRecording(found.finding.recording, found.run, run, ui)
+        if (found === undefined) return
+        const { recording, title, story } = found.finding
+        const event = await showRecording(recording, found.run, run, ui)
+        const isGone = found.retried === 'gone' || found.retried === 'changed'
+        const failure = { title: shortened(title), story: shortened(story) }
+        ui.setState({ found: event && !isGone ? { event, until: recording.until, failure } : undefined })
       },
 
       async retry(cause) {
@@ -207,6 +213,9 @@ export function createBreaks(
     }
   })
 }
+
+const shortened = (text: string): string =>
+  text.length > LONGEST_FAILURE ? `${text.slice(0, LONGEST_FAILURE - 1)}…` : text
 
 function failureOf(error: unknown): Failure {
   if (error instanceof Blocked) return error.failure

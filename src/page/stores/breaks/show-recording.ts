@@ -4,13 +4,13 @@ import type { RunState, RunStore } from '../run/state.ts'
 import type { RunControl } from '../run/index.ts'
 import type { UiStore } from '../ui.ts'
 
-/** Replays a recording as the learner's own run, and then shows its moment in the panel that explains it best. */
+/** Replays a recording as the learner's own run, and then shows its moment in the panel that explains it best. Resolves to that event. */
 export async function showRecording(
   { seed, commands, until, moment }: Recording,
   request: RunRequest,
   { store, replay }: Pick<RunControl, 'store' | 'replay'>,
   ui: UiStore,
-): Promise<void> {
+): Promise<LabEvent | undefined> {
   await waitFor(store, ({ status }) => status !== 'starting')
   const replaying = replay({ request: { ...request, seed }, commands, until, left: [] })
   const { runId } = store.getState()
@@ -23,6 +23,7 @@ export async function showRecording(
   else ui.getState().showPanel(panel)
   ui.getState().setLayout('watch')
   ui.getState().select(event.seq, event.t)
+  return event
 }
 
 function panelFor({ kind }: LabEvent): PanelId {

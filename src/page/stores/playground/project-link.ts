@@ -29,7 +29,7 @@ export function projectLink(
           until: 0,
         }
   const known: Files = filesAfter(applyEdits({}, link.edits), link.commands)
-  const view = { panel, isPast: cursor !== null }
+  const view = { panel, isPast: cursor !== null || link.failure !== undefined }
   return { ...link, project: { name, ...(lesson === undefined ? {} : { lesson }), edits: editsOf(known, files), view } }
 }
 

@@ -4,6 +4,7 @@ import { useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
 import { FOLDER_LINK, useLesson, useRun, type Arrival, type Shared } from '../../stores/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
+import { withSeconds } from '../../../views/reducers/units.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, classes, Mark, toast, type Meaning } from '../design/index.ts'
 import { arrivalText } from './replay-text.ts'
@@ -38,10 +39,11 @@ export default function SharedBanner({ shared, about }: { shared: Shared; about?
     if (own === 0) void takeOver()
     else setAsked(own)
   }
+  const { failure } = state.link
   const meaning = meaningOf(state.arrival)
   return (
     <section className={classes(styles.banner, meaning === 'degraded' && styles.degraded)} aria-label="Shared run">
-      {meaning !== null && <Mark meaning={meaning} size={10} />}
+      {meaning !== null && !(failure && meaning === 'healthy') && <Mark meaning={meaning} size={10} />}
       <div className={styles.words} role="status">
         {about ?? (
           <>
@@ -51,6 +53,13 @@ export default function SharedBanner({ shared, about }: { shared: Shared; about?
               {isOfFolder ? 'Fork it to keep a copy that you can edit.' : 'Your own work on this lesson is unchanged.'}
             </span>
           </>
+        )}
+        {failure && (
+          // A stranger may have written this, so the page does not present it as its own words.
+          <p className={styles.failure}>
+            <Mark meaning="failed" size={10} /> What broke, according to the link: “
+            <strong>{withSeconds(failure.title).replace(/\.?$/, '.')}</strong> {failure.story}”
+          </p>
         )}
       </div>
       <div className={styles.actions}>
