@@ -12,6 +12,7 @@ import {
   type Verdict,
 } from './grade.ts'
 import { inspectionSchema, tableChoiceSchema, type Inspection, type TableChoice } from './inspection.ts'
+import { pytestRequestSchema, type PytestListener, type PytestRequest } from './pytest.ts'
 import { runRequestSchema, type RunRequest } from './run.ts'
 import { refusalSchema, type KeepPart, type Refusal, type SavedRun, type StoredRun } from './saved-run.ts'
 import { socketNewsSchema, type SocketNews } from './sockets.ts'
@@ -75,6 +76,8 @@ export interface SandboxRuntime {
   record?(request: RecordRequest, signal: AbortSignal, world?: OutsideWorld): Promise<Recording | null>
   /** Evaluates an expression in another replay of the same recording (SPEC DB5). */
   probe?(request: RecordRequest, probe: Probe, world?: OutsideWorld): Promise<Probed>
+  /** Runs the learner's own tests with pytest (SPEC U60). Missing if the runtime cannot do this. */
+  pytest?(request: PytestRequest, listener: PytestListener, world?: OutsideWorld): Promise<ExecResult>
   exec(request: ExecRequest, onOutput: (stream: 'stdout' | 'stderr', text: string) => void): Promise<ExecResult>
   dispose(): void
 }
@@ -305,6 +308,8 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
   }),
   /** Cancels a `bisect`, a `swarm` or a `record`. */
   z.object({ type: z.literal('cancel'), runId: z.string() }),
+  /** Answered like `exec`, and can be cancelled. */
+  z.extend(pytestRequestSchema, { type: z.literal('pytest'), runId: z.string(), hasWorld: z.boolean() }),
   z.object({
     type: z.literal('exec'),
     runId: z.string(),

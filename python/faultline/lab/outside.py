@@ -4,6 +4,9 @@ PYTEST_DONT_REWRITE: this file has no assertions. PYTEST_PLUGINS names this file
 because it warns about each plugin whose package the snapshot has already imported.
 """
 
+import os
+from time import sleep
+
 import pytest
 
 from ..packages import installed, rare
@@ -22,8 +25,18 @@ def pytest_configure(config):
         config.addinivalue_line('markers', marker)
 
 
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_logstart() -> None:
+    """Lets the terminal show the report so far. A process's output leaves it only when virtual time passes."""
+    if 'FAULTLINE_TERMINAL' in os.environ:
+        sleep(1e-6)
+
+
 def pytest_ignore_collect(collection_path, config):
     """Ignores checks/, which belongs to the judge. The message below explains this to anyone who names it."""
+    # The page's terminal has a lab, and any checks among its files are the learner's own.
+    if 'FAULTLINE_TERMINAL' in os.environ:
+        return None
     if collection_path != config.rootpath / CHECKS or _is_named(collection_path, config):
         return None
     return True

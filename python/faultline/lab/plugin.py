@@ -33,6 +33,8 @@ def pytest_configure(config):
 def pytest_generate_tests(metafunc):
     seeds = checks.seeds_of(metafunc.definition)
     ids = [f'seed={seed}' for seed in seeds]
+    if 'FAULTLINE_TERMINAL' in os.environ and len(seeds) == 1:
+        ids = [pytest.HIDDEN_PARAM]
     if 'FAULTLINE_UNSEEN' in os.environ and '_drawn' in metafunc.fixturenames:
         seeds, ids = [*seeds, checks.Unseen(seeds[0])], [*ids, 'seed=unseen']
     metafunc.parametrize('lab_seed', seeds, indirect=True, ids=ids)

@@ -1,5 +1,7 @@
 import type { CheckRequest } from '../../contract/grade.ts'
 import type { Files } from '../../contract/files.ts'
+import { HOME } from '../../contract/container.ts'
+import type { PytestRequest } from '../../contract/pytest.ts'
 import type { RunRequest } from '../../contract/run.ts'
 
 /**
@@ -15,18 +17,8 @@ export interface JudgeSpec {
 }
 
 // No output capture through file descriptors, no cache on disk, and no plugins except the lab's.
-const OPTIONS = [
-  '-q',
-  '--no-header',
-  '--tb=long',
-  '--capture=sys',
-  '-p',
-  'no:cacheprovider',
-  '-p',
-  'no:faulthandler',
-  '-p',
-  'faultline.lab.plugin',
-]
+const IN_SANDBOX = ['--capture=sys', '-p', 'no:cacheprovider', '-p', 'no:faulthandler', '-p', 'faultline.lab.plugin']
+const OPTIONS = ['-q', '--no-header', '--tb=long', ...IN_SANDBOX]
 
 const ENVIRONMENT = {
   HOME: '/root',
@@ -79,5 +71,16 @@ function testsSpec({ files, seed, epoch }: RunRequest, file: string): JudgeSpec 
     seed,
     epoch,
     env: { ...ENVIRONMENT, FAULTLINE_SEEDS: String(seed), PYTEST_PLUGINS: 'faultline.lab.outside' },
+  }
+}
+
+/** [U60] The same for the terminal's `pytest`. The modules in `folder` can be imported, as in their service. */
+export function terminalSpec({ run, args, env }: PytestRequest, folder: string | null): JudgeSpec {
+  const spec = testsSpec(run, '')
+  const paths = [env['PYTHONPATH'], folder !== null && `${HOME}/${folder}`].filter(Boolean)
+  return {
+    ...spec,
+    argv: ['python', '-m', 'pytest', ...IN_SANDBOX, ...args],
+    env: { ...env, ...spec.env, COLUMNS: env['COLUMNS'] ?? '80', PYTHONPATH: paths.join(':'), FAULTLINE_TERMINAL: '1' },
   }
 }

@@ -164,6 +164,7 @@ export async function compose(platform?: Platform, school?: SchoolClient): Promi
     sittings: sittingsOf(owner),
     answers: answersOf(owner),
     checkpoints: async () => (await import('../stores/persist/checkpoint-database.ts')).openCheckpoints(owner),
+    versionStorage: async () => (await import('../stores/persist/version-database.ts')).openVersionDatabase(owner),
     projects: async () =>
       (projects ??= (await import('../stores/persist/project-database.ts')).openProjectDatabase(owner, ports.now)),
     scaffold: async () => (await import('../../lab/scaffold/index.ts')).scaffold,

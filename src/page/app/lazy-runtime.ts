@@ -27,6 +27,7 @@ export function lazyRuntime(load: () => Promise<SandboxRuntime>): SandboxRuntime
     swarm: async (...given) => (await runtime()).swarm!(...given),
     record: async (...given) => (await runtime()).record!(...given),
     probe: async (...given) => (await runtime()).probe!(...given),
+    pytest: async (...given) => (await runtime()).pytest!(...given),
     exec: async (request, onOutput) => (await runtime()).exec(request, onOutput),
     dispose: () =>
       void loading?.then(

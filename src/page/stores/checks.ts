@@ -64,6 +64,8 @@ export interface ChecksInputs {
   checks(): ProjectFiles
   /** Called once for every verdict, with the learner's files that were checked. */
   onVerdict(verdict: Verdict, files: ProjectFiles): void
+  /** Called at the end of every check run. `verdict` is null if there is none, or if the lesson has been closed. */
+  onChecked?(files: ProjectFiles, verdict: Verdict | null): void
 }
 
 export interface ChecksControl {
@@ -203,6 +205,8 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
       } catch (error) {
         const away = outOfReach(error)
         ifCurrent(() => (away === null ? failed(messageOf(error)) : { status: 'failed', failure: away }))
+      } finally {
+        inputs.onChecked?.(own, get().status === 'done' ? get().verdict : null)
       }
     },
   }))

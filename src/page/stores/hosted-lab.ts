@@ -98,7 +98,7 @@ export async function openHosted(
     ui,
     shared: null,
     folder: null,
-    terminal: lazyTerminal(run.store, workspace, settings, ports),
+    terminal: lazyTerminal(run.store, workspace, settings, ports, lesson),
     project: () => ports.projectOf(lesson, { ...files() }),
     share: () =>
       Promise.reject(

@@ -13,6 +13,7 @@ import type { SittingStore } from './sitting/state.ts'
 import type { TerminalStore } from './terminal/terminal.ts'
 import type { TryOut } from './trial-run.ts'
 import type { UiStore } from './ui.ts'
+import type { VersionsStore } from './versions/versions.ts'
 import type { WorkspaceStore } from './workspace.ts'
 
 /** Everything that exists while a lesson is open. */
@@ -29,6 +30,8 @@ export interface LessonStores {
   beginnings?: Beginnings
   /** Only available in the learner's own work on a lesson. */
   tryOut?: TryOut
+  /** The files of each Check. Only in the learner's own work on a lesson. Loaded when first used. */
+  versions?: () => Promise<VersionsStore>
   /** Only available if the learner's own files run here. Loaded when first used; the same object from then on. */
   experiments?: () => Promise<ExperimentsStore>
   /** "Find what breaks". Only in a project of the learner's own. Loaded when first used; the same promise from then on. */

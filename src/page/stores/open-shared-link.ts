@@ -96,7 +96,7 @@ export async function openShared(
     checks: checks.store,
     ui,
     ...packages.stores,
-    terminal: lazyTerminal(run.store, workspace, settings, ports),
+    terminal: lazyTerminal(run.store, workspace, settings, ports, lesson),
     shared: {
       store,
       ownEdits: async () => Object.keys((await loadDraft(lesson.id, ports)).draft?.edits ?? {}).length,
@@ -111,7 +111,12 @@ export async function openShared(
     project: () => ports.projectOf(lesson, { ...files() }),
     async share() {
       const shared = await runLinkOf(lesson, run.store.getState(), ui.getState(), ports)
-      const again = hasInit ? { ...shared, processOne: false } : shared
+      const { failure, moment } = link
+      const again = {
+        ...shared,
+        ...(hasInit && { processOne: false }),
+        ...(failure && shared.moment?.hash === moment?.hash && { failure }),
+      }
       return links.writeLink(
         link.project ? projectLink({ ...link.project, files: all() }, again, ui.getState(), links) : again,
       )

@@ -29,6 +29,7 @@ import type { ImportProject } from './playground/import.ts'
 import type { ProjectStorage } from './playground/types.ts'
 import type { SchoolClient } from './school/client.ts'
 import type { SelfTest } from './self-test.ts'
+import type { VersionStorage } from './versions/types.ts'
 import type { RuntimeChoice } from './runtime-choice.ts'
 import type { CheckpointStorage, DraftStorage, FolderJournal, Journal, TabChannel } from './persist/types.ts'
 
@@ -97,6 +98,8 @@ export interface StorePorts {
   answers?: AnswerStorage
   /** Where sittings keep their checkpoints. Loaded when first used. */
   checkpoints?(): Promise<CheckpointStorage>
+  /** Where lessons keep the files of each Check. Loaded when first used. */
+  versionStorage(): Promise<VersionStorage>
   /** Where the playground keeps its projects. Loaded when first used. */
   projects(): Promise<ProjectStorage>
   /** Writes the files of templates and of "Add". Loaded when first used. */

@@ -10,6 +10,7 @@ import type { LessonProgress } from './ports.ts'
 import { settingsSchema, type Settings } from './settings.ts'
 import { incidentSchema, type Incident } from './sitting/incident-history.ts'
 import { clockSchema, type Kept } from './sitting/saved-sitting.ts'
+import type { LessonVersions, Version } from './versions/types.ts'
 
 /**
  * [K18] A backup of a learner's work. The earliest files have only `lessons`, and later ones `drafts` too. Further
@@ -18,6 +19,7 @@ import { clockSchema, type Kept } from './sitting/saved-sitting.ts'
 export interface ProgressFile {
   lessons: LessonProgress[]
   drafts: Draft[]
+  versions: LessonVersions[]
   projects: Project[]
   sittings: BackedUpSitting[]
   incidents: Incident[]
@@ -48,6 +50,13 @@ const draftSchema = z.object({
 })
 /** These become parts of keys in the browser's storage, where a colon separates the owner. */
 const lessonId = text.check(z.regex(/^[^:]+\/[^:]+$/, 'is not the id of a lesson'))
+const versionSchema = z.object({
+  at: count.check(z.maximum(8.64e15)),
+  edits: fileEditsSchema,
+  outcome: z.enum(['passed', 'failed', 'unchecked', 'replaced']),
+  passed: count,
+  total: count,
+} satisfies Record<keyof Version, unknown>)
 const projectSchema = z.object({
   id: text.check(z.regex(/^[\w-]{1,80}$/, 'is not the id of a project')),
   name: text,
@@ -66,6 +75,7 @@ const listOf = <Item extends z.ZodMiniType>(item: Item) => z._default(z.array(it
 const contentSchema = z.object({
   lessons: z.array(lessonProgressSchema),
   drafts: listOf(draftSchema),
+  versions: listOf(z.object({ lessonId: text, versions: z.array(versionSchema) })),
   projects: listOf(projectSchema),
   sittings: listOf(sittingSchema),
   incidents: listOf(incidentSchema),

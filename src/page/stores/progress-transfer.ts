@@ -12,6 +12,8 @@ import { readProgress, writeProgress, type ProgressFile } from './progress-file.
 import type { ProgressStore } from './progress.ts'
 import type { SettingsStore } from './settings.ts'
 import { readIncidents, recordIncident } from './sitting/incident-history.ts'
+import { mergeVersions } from './versions/merge.ts'
+import type { Version } from './versions/types.ts'
 
 interface App {
   cards: readonly LessonCard[]
@@ -29,17 +31,22 @@ export async function saveProgress(app: App, ports: StorePorts, warn: (problem: 
   const ids = [...new Set([...app.cards.map(({ id }) => id), ...(drafted ?? []), ...(browser?.names() ?? [])])]
   const lessons = ids.filter(isLesson)
   await readOtherTabs(app, ports)
-  const [drafts, sittings, projects] = await Promise.all([
+  const [drafts, sittings, projects, versions] = await Promise.all([
     Promise.all(lessons.map((id) => readDraft(id, ports, warn))),
     Promise.all([...lessons, TODAY].map((name) => backUpSitting(name, ports, warn))),
     app
       .projects()
       .then(backUpProjects)
       .catch((error: unknown) => void warn(messageOf(error))),
+    ports
+      .versionStorage()
+      .then((storage) => storage.all())
+      .catch(() => void warn(FULL)),
   ])
   const content: ProgressFile = {
     lessons: Object.values(app.progress.getState().byLesson),
     drafts: drafts.filter((draft) => draft !== null),
+    versions: versions ?? [],
     projects: projects ?? [],
     sittings: sittings.filter((sitting) => sitting !== null),
     incidents: readIncidents(ports.sittings),
@@ -70,7 +77,7 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   const named = new Set([...lessons, ...drafts].map(({ lessonId }) => lessonId))
   const restored: Restored = {
     ...{ results: lessons.length, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0 },
-    ...{ answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
+    ...{ versions: [], answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
     unknown: [...named].filter((id) => !app.cards.some((card) => card.id === id)),
     hasSettings: restoreSettings(file.settings, app.settings),
   }
@@ -92,6 +99,14 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   await each([...drafts, ...passedOnly(edited, drafts)], async (draft) => {
     const outcome = await restoreDraft(draft, ports)
     if (outcome !== 'same') (outcome === 'kept' ? restored.kept : restored.files).push(draft.lessonId)
+  })
+  await each(file.versions, async ({ lessonId, versions }) => {
+    let before: readonly Version[] = []
+    const storage = await ports.versionStorage()
+    const after = await storage
+      .update(lessonId, (own) => mergeVersions((before = own), versions))
+      .catch(() => Promise.reject(new Error(FULL)))
+    if (after.some((version) => !before.includes(version))) restored.versions.push(lessonId)
   })
   await each(file.projects, async (one) => restoreProject(one, await app.projects(), await ports.links(), restored))
   await each(file.sittings, async (sitting) => {

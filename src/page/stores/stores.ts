@@ -26,12 +26,12 @@ import { workOf } from './completed-work.ts'
 import type { SchoolClient } from './school/client.ts'
 import type { SchoolWork } from './school/work.ts'
 import { createSettings, type SettingsStore } from './settings.ts'
-import { shareOf } from './share-link.ts'
 import type { ExamSeat } from './school/exam.ts'
 import type { Incident } from './sitting/incident-history.ts'
 import type { Finished } from './sitting/saved-sitting.ts'
 import type { Seat } from './sitting/open.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
+import type { VersionsStore } from './versions/versions.ts'
 import { contentOf, createWorkspace, lossOf } from './workspace.ts'
 
 /** The stores that exist as long as the page. */
@@ -272,7 +272,24 @@ async function openLesson(
           /* Nothing depends on a report, and the next run replaces it. */
         })
   }
-  const own = openOwnRun(workspace, { lesson, files, checks: () => lesson.checks, onVerdict }, settings, ports)
+  let kept: VersionsStore | undefined
+  const versions = async () => {
+    const { createVersions } = await import('./versions/versions.ts')
+    return (kept ??= createVersions(lesson.id, workspace, progress, ports))
+  }
+  const onChecked = (checked: ProjectFiles, verdict: Verdict | null) =>
+    void versions().then(
+      (store) => store.getState().keep(checked, verdict),
+      () => {
+        /* The page itself reports code that it cannot load. */
+      },
+    )
+  const own = openOwnRun(
+    workspace,
+    { lesson, files, checks: () => lesson.checks, onVerdict, onChecked },
+    settings,
+    ports,
+  )
   const run = own.run.store
   settings.getState().setLastLesson(lesson.id)
 
@@ -287,10 +304,16 @@ async function openLesson(
     folder: null,
     ...(beginnings ? { beginnings } : {}),
     tryOut: own.tryOut,
+    versions,
     ...(own.experiments ? { experiments: own.experiments } : {}),
-    terminal: lazyTerminal(run, workspace, settings, ports),
+    terminal: lazyTerminal(run, workspace, settings, ports, lesson),
     project: () => ports.projectOf(lesson, { ...files() }),
-    share: () => shareOf(lesson, run.getState(), own.ui.getState(), ports),
+    async share() {
+      const [state, view] = [run.getState(), own.ui.getState()]
+      // The log keeps growing while the code loads.
+      const recorded = { ...state, events: [...state.events] }
+      return (await import('./share-link.ts')).shareOf(lesson, recorded, view, ports)
+    },
     async dispose() {
       own.dispose()
       await autosave.dispose()

@@ -61,6 +61,20 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
       )
     },
 
+    async pytest(request, { output, signal }, world) {
+      const runId = `pytest-${++lastId.exec}`
+      const engine = await engineForSearch()
+      signal?.throwIfAborted()
+      return engine.call<ExecResult>(
+        { type: 'pytest', runId, ...request, hasWorld: world !== undefined },
+        (message, finish) => {
+          if (message.type === 'output') output(message.stream, message.text)
+          else if (message.type === 'exited') finish({ code: message.code, detail: message.detail })
+        },
+        { world, signal },
+      )
+    },
+
     async record(request, signal, world) {
       const engine = await engineForSearch()
       if (signal.aborted) return null

@@ -22,6 +22,7 @@ import { LazyControlPlane } from './lazy-control-plane.ts'
 import { LiveRun } from './live-run.ts'
 import { bisectCheck } from './bisect-check.ts'
 import { runProgram } from './run-program.ts'
+import { runPytest } from './run-pytest.ts'
 import { cachedOutsideWorld } from './cached-outside-world.ts'
 import { searchesOf } from './searches.ts'
 import { runSwarm } from './run-swarm.ts'
@@ -169,6 +170,9 @@ export class Engine {
         break
       case 'cancel':
         this.#cancelled.add(message.runId)
+        break
+      case 'pytest':
+        this.#guard(message.runId, () => this.#pytest(message))
         break
       case 'exec':
         this.#guard(message.runId, () => this.#exec(message))
@@ -429,6 +433,26 @@ export class Engine {
   async #turn(): Promise<void> {
     await this.#host.turn()
     this.#turnedAt = this.#platform.realNow()
+  }
+
+  async #pytest({ runId, hasWorld, ...request }: Extract<HostMessage, { type: 'pytest' }>): Promise<void> {
+    const outside = hasWorld ? this.#outsideOf(runId) : undefined
+    await this.#pool.rest
+    await this.#controlPlane.prepare(request.run.lab)
+    const { realNow } = this.#platform
+    const output = (stream: 'stdout' | 'stderr', text: string) =>
+      this.#host.post({ type: 'output', runId, stream, text })
+    const createWorld = (run: RunRequest, onEvents: (event: LabEvent) => void, wrap?: NewWorldOptions['wrap']) =>
+      this.#patient(this.#checkedWorld(runId, run, null, onEvents, outside, wrap))
+    const exit = await runPytest(request, {
+      createWorld,
+      searches: searchesOf({ createWorld, realNow, turn: () => this.#turn() }),
+      realNow,
+      run: (program) => runProgram(program, this.#pool, this.#platform, output),
+      output,
+      isCancelled: () => this.#cancelled.has(runId),
+    }).finally(() => this.#cancelled.delete(runId))
+    this.#host.post({ type: 'exited', runId, ...exit })
   }
 
   async #exec(message: Extract<HostMessage, { type: 'exec' }>): Promise<void> {

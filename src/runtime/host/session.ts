@@ -81,6 +81,9 @@ export class Session implements Joinable {
   swarm(...args: Parameters<NonNullable<SandboxRuntime['swarm']>>) {
     return this.#runtime.swarm!(...args)
   }
+  pytest(...args: Parameters<NonNullable<SandboxRuntime['pytest']>>) {
+    return this.#runtime.pytest!(...args)
+  }
   exec(...args: Parameters<SandboxRuntime['exec']>) {
     return this.#runtime.exec(...args)
   }

@@ -153,6 +153,20 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
       .finally(() => searches.delete(runId))
   }
 
+  function pytest({ type: _type, runId, hasWorld, ...request }: Extract<HostMessage, { type: 'pytest' }>): void {
+    if (runtime.pytest === undefined) return failed(runId)(new Error('this host cannot run pytest'))
+    const cancelling = new AbortController()
+    searches.set(runId, cancelling)
+    runtime
+      .pytest(
+        request,
+        { output: (stream, text) => say({ type: 'output', runId, stream, text }), signal: cancelling.signal },
+        hasWorld ? worldOf(runId) : undefined,
+      )
+      .then(({ code, detail }) => say({ type: 'exited', runId, code, detail }), failed(runId))
+      .finally(() => searches.delete(runId))
+  }
+
   function exec({
     runId,
     argv,
@@ -240,6 +254,8 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
         return swarm(message)
       case 'cancel':
         return searches.get(message.runId)?.abort()
+      case 'pytest':
+        return pytest(message)
       case 'exec':
         return exec(message)
       case 'world': {

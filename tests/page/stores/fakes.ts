@@ -13,6 +13,7 @@ import type {
   Timers,
   Unwritten,
 } from '../../../src/page/stores/index.ts'
+import type { Version, VersionStorage } from '../../../src/page/stores/versions/types.ts'
 import * as runLinks from '../../../src/page/app/run-links.ts'
 import { fakeRuntime, type FakeRuntime } from '../ui/fake-runtime.ts'
 import { sampleLesson } from '../ui/sample-lesson.ts'
@@ -27,6 +28,7 @@ export interface FakeBrowser {
   sittings: Map<string, string>
   progress: Map<string, LessonProgress>
   progressFails: boolean
+  versions: ReturnType<typeof fakeVersions>
   /** Opens a tab. */
   tab(runtime?: FakeRuntime): FakeTab
 }
@@ -84,6 +86,7 @@ export function fakeBrowser(): FakeBrowser {
     sittings: new Map(),
     progress: new Map(),
     progressFails: false,
+    versions: fakeVersions(),
     tab(runtime = fakeRuntime()) {
       const timers = fakeTimers()
       const tabs = channel(listeners)
@@ -97,6 +100,7 @@ export function fakeBrowser(): FakeBrowser {
           now: () => Date.UTC(2026, 11, 20),
           drafts: browser.drafts,
           journal: browser.journal,
+          versionStorage: async () => browser.versions,
           projects: async () => projects,
           tabs,
           readLab: fakeReadLab,
@@ -137,6 +141,22 @@ export function fakeBrowser(): FakeBrowser {
     },
   }
   return browser
+}
+
+function fakeVersions(): VersionStorage & { stored: Map<string, Version[]>; fails: boolean } {
+  const stored = new Map<string, Version[]>()
+  return {
+    stored,
+    fails: false,
+    load: async (id) => structuredClone(stored.get(id) ?? []),
+    all: async () => [...stored].map(([lessonId, versions]) => ({ lessonId, versions })),
+    async update(id, change) {
+      if (this.fails) throw new Error('full')
+      const versions = change(structuredClone(stored.get(id) ?? []))
+      stored.set(id, structuredClone(versions))
+      return versions
+    },
+  }
 }
 
 function channel(listeners: Set<(message: TabMessage) => void>): TabChannel & { end(): void } {

@@ -5,6 +5,7 @@
 const IN_BACKUP = [
   'faultline', // the database of lessons: drafts and results
   'faultline-projects',
+  'faultline-versions',
   'faultline:journal',
   'faultline:sitting', // records, clocks and the history of incidents
   'faultline:answers',
@@ -47,6 +48,7 @@ export const WRITERS: Record<string, string[]> = {
   'page/stores/persist/local.ts': [],
   'page/stores/persist/project-database.ts': ['cards', 'starts', 'drafts'],
   'page/stores/persist/storage.ts': [],
+  'page/stores/persist/version-database.ts': ['versions'],
   // This one imitates storage for a service's own page, in memory.
   'page/ui/panels/preview/shim-storage.ts': [],
   'runtime/local/snapshot-cache.ts': ['STORE'],

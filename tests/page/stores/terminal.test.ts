@@ -55,7 +55,7 @@ describe('the terminal', () => {
     await enter('top')
     expect(said()[0]).toContain('restart PROCESS')
     expect(said().at(-1)).toBe(
-      'error: top: command not found. Commands: help, ps, logs, curl, python, ls, cat, kill, restart, docker, kubectl, promtool, up, down, history, clear',
+      'error: top: command not found. Commands: help, ps, logs, curl, python, pytest, ls, cat, kill, restart, docker, kubectl, promtool, up, down, history, clear',
     )
   })
 

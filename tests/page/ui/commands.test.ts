@@ -13,6 +13,8 @@ const page: PageActions = {
   openPalette: nothing,
   openKeys: nothing,
   openSolution: nothing,
+  openVersions: nothing,
+  restoreLastPassing: nothing,
   openReport: nothing,
   openCopy: nothing,
   openPlaces: nothing,

@@ -38,5 +38,5 @@ export function passedOnly(lessons: readonly LessonProgress[], drafts: readonly 
   })
 }
 
-const hasSameEdits = (a: Draft['edits'], b: Draft['edits']): boolean =>
+export const hasSameEdits = (a: Draft['edits'], b: Draft['edits']): boolean =>
   Object.keys({ ...a, ...b }).every((path) => isSame(a[path], b[path]))

@@ -20,6 +20,8 @@ export interface Restored {
   files: string[]
   /** Lessons whose files the learner had changed differently in this browser. These files were kept. */
   kept: string[]
+  /** Lessons that have gained versions of their files. */
+  versions: string[]
   /** Lessons that this course does not have. */
   unknown: string[]
   projects: string[]

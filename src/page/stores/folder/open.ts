@@ -56,7 +56,7 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
       },
     },
     ...packages.stores,
-    terminal: lazyTerminal(own.run.store, workspace, settings, ports),
+    terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
     project: () => ports.projectOf({ ...lesson, checks: textsOf(checks()) }, files()),
     share: () => shareOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports),
     async dispose() {

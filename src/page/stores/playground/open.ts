@@ -89,7 +89,7 @@ export async function openProject(id: string, playground: Playground): Promise<L
     },
     ...(own.experiments ? { experiments: own.experiments } : {}),
     ...packages.stores,
-    terminal: lazyTerminal(own.run.store, workspace, settings, ports),
+    terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
     project: () => ports.projectOf({ ...lesson, title: card.getState().name, checks: textsOf(checks()) }, files()),
     share: async () => share(await runLinkOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports)),
     async dispose() {

@@ -178,7 +178,7 @@ export async function openSitting(
     sitting: session.store,
     shared: null,
     folder: null,
-    terminal: lazyTerminal(run, workspace, settings, ports),
+    terminal: lazyTerminal(run, workspace, settings, ports, null),
     project: () => ports.projectOf(lesson, { ...workspace.getState().files }),
     share: () => shareOf(lesson, run.getState(), ui.getState(), ports),
     async dispose() {

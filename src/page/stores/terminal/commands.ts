@@ -9,6 +9,7 @@ import { Failure } from '../../../shell/system/errors.ts'
 import { readOptions } from '../../../shell/utilities/options.ts'
 import { listed, written } from './project.ts'
 import { NOT_RUNNING, type LabAccess } from './lab-access.ts'
+import { PYTEST_HELP } from './pytest.ts'
 import { evaluate } from './python.ts'
 
 export interface TerminalCommand {
@@ -18,8 +19,15 @@ export interface TerminalCommand {
   help: string
   /** Possible arguments after those that have been typed, for completion. */
   words(lab: LabAccess, before: readonly string[]): string[]
-  /** Missing for curl, which is the shell's own. */
-  run?(lab: LabAccess, args: readonly string[], session: Session): void | Promise<void>
+  /** What `help COMMAND` adds. */
+  details?: string
+  /** Missing for curl, which is the shell's own. Without an exit status, the command fails if it has said an error. */
+  run?(
+    lab: LabAccess,
+    args: readonly string[],
+    session: Session,
+    env: Record<string, string>,
+  ): void | Promise<number | void>
 }
 
 /** What a command can do to the terminal itself. */
@@ -67,13 +75,21 @@ export const COMMANDS: readonly TerminalCommand[] = [
     words: processes,
     run: logs,
   },
-  { name: 'curl', usage: CURL_USAGE, help: 'sends a request', words: urls },
+  { name: 'curl', usage: CURL_USAGE, help: 'sends a request', details: CURL_HELP, words: urls },
   {
     name: 'python',
     usage: 'python PROCESS [-c CODE]',
     help: 'opens a console in its main module; exit() leaves it',
     words: processes,
     run: python,
+  },
+  {
+    name: 'pytest',
+    usage: 'pytest [-k WORDS] [-x] [-q] [-v] [PATH]',
+    help: 'runs your own tests',
+    details: PYTEST_HELP,
+    words: (lab) => Object.keys(lab.project()).filter((path) => /(^|\/)test_[^/]*\.py$/.test(path)),
+    run: (lab, args, _session, env) => pytest(lab, args, env),
   },
   {
     name: 'ls',
@@ -157,8 +173,8 @@ export function commandNamed(name: string): TerminalCommand {
 
 function help(lab: LabAccess, [name]: readonly string[]): void {
   if (name !== undefined) {
-    const { usage, help: text } = commandNamed(name)
-    return lab.say('out', `${usage}\n    ${text}${name === 'curl' ? `\n${CURL_HELP}` : ''}`)
+    const { usage, help: text, details } = commandNamed(name)
+    return lab.say('out', `${usage}\n    ${text}${details === undefined ? '' : `\n${details}`}`)
   }
   // Two columns would usually be wider than the panel.
   lab.say('out', COMMANDS.map(({ usage, help: text }) => `${usage}\n    ${text}`).join('\n'))
@@ -236,8 +252,22 @@ async function logs(lab: LabAccess, args: readonly string[]): Promise<void> {
   }
 }
 
-async function python(lab: LabAccess, args: readonly string[], session: Session): Promise<void> {
+function pytest(lab: LabAccess, args: readonly string[], env: Record<string, string>): Promise<number> {
+  return lab.pytest({
+    args: [...args],
+    env,
+    print: (stream, lines) => lab.say(stream === 'stdout' ? 'out' : 'error', lines),
+  })
+}
+
+async function python(
+  lab: LabAccess,
+  args: readonly string[],
+  session: Session,
+  env: Record<string, string>,
+): Promise<number | void> {
   const [name, flag, code, ...more] = args
+  if (name === '-m' && flag === 'pytest') return pytest(lab, args.slice(2), env)
   if (
     name === undefined ||
     name.startsWith('-') ||

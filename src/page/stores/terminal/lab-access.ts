@@ -16,12 +16,13 @@ import type { StorePorts } from '../ports.ts'
 import type { RunStore } from '../run/state.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import { Failure } from '../../../shell/system/errors.ts'
+import { pytest, type PytestCall, type PytestPorts, type TestedLesson } from './pytest.ts'
 import type { Ns } from '../../../lib/time.ts'
 
 /** The kind of a line in the terminal. A `table` is output whose lines must not wrap. */
 export type Tone = 'entered' | 'out' | 'table' | 'error' | 'note'
 
-export type TerminalPorts = Pick<StorePorts, 'newId' | 'testRules' | 'buildImage'>
+export type TerminalPorts = Pick<StorePorts, 'testRules' | 'buildImage'> & PytestPorts
 
 /** What a terminal command can see and do. Like the panels, it acts only through the run. */
 export interface LabAccess {
@@ -55,6 +56,8 @@ export interface LabAccess {
   /** Runs unit tests for alerting rules, and returns why they do not pass. */
   testRules(path: string): Promise<string[]>
   buildImage(folder: string): Promise<BuiltImage>
+  /** Runs the learner's tests, and returns pytest's exit code. Rejects with Interrupted. */
+  pytest(call: Omit<PytestCall, 'signal'>): Promise<number>
   start(): void
   stop(): void
   newId(): string
@@ -71,8 +74,10 @@ export function openLabAccess(
   run: RunStore,
   workspace: WorkspaceStore,
   say: LabAccess['say'],
-  { newId, testRules, buildImage }: TerminalPorts,
+  ports: TerminalPorts,
+  lesson: TestedLesson,
 ): LabAccess {
+  const { newId, testRules, buildImage } = ports
   const waiting = new Set<() => void>()
   let seen: readonly LabEvent[] = []
   let folds = foldsOf(seen)
@@ -143,6 +148,19 @@ export function openLabAccess(
       if (!buildImage) throw new Failure('This page cannot build images.')
       return buildImage({ ...workspace.getState().files }, folder)
     },
+    pytest: (call) =>
+      new Promise((resolve, reject) => {
+        const cancelling = new AbortController()
+        const interrupt = () => {
+          waiting.delete(interrupt)
+          cancelling.abort()
+          reject(new Interrupted('^C'))
+        }
+        waiting.add(interrupt)
+        pytest({ ...call, signal: cancelling.signal }, workspace.getState().files, lesson, ports)
+          .finally(() => waiting.delete(interrupt))
+          .then(resolve, reject)
+      }),
     start: () => void run.getState().start(),
     stop: () => void run.getState().stop(),
     newId,

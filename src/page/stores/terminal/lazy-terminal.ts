@@ -2,6 +2,7 @@ import type { RunStore } from '../run/state.ts'
 import type { SettingsStore } from '../settings.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import type { TerminalPorts } from './lab-access.ts'
+import type { TestedLesson } from './pytest.ts'
 import type { TerminalStore } from './terminal.ts'
 
 /** Loads the code of a lesson's terminal when it is first opened. If that fails, the next call tries again. */
@@ -10,11 +11,12 @@ export function lazyTerminal(
   workspace: WorkspaceStore,
   settings: SettingsStore,
   ports: TerminalPorts,
+  lesson: TestedLesson,
 ): () => Promise<TerminalStore> {
   let opening: Promise<TerminalStore> | null = null
   return () =>
     (opening ??= import('./terminal.ts').then(
-      ({ createTerminal }) => createTerminal(run, workspace, settings, ports),
+      ({ createTerminal }) => createTerminal(run, workspace, settings, ports, lesson),
       (error: unknown) => {
         opening = null
         throw error

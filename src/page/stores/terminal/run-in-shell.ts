@@ -75,8 +75,7 @@ function commandOf(name: string, screen: Screen, lab: LabAccess, session: Sessio
         stream.write(`${text}\n`)
         flush()
       }
-      await commandNamed(name).run!({ ...lab, say }, call.args, session)
-      return status
+      return (await commandNamed(name).run!({ ...lab, say }, call.args, session, call.context.env)) ?? status
     })
 }
 

@@ -5,6 +5,7 @@ import type { WorkspaceStore } from '../workspace.ts'
 import type { Session } from './commands.ts'
 import { complete, type Completion } from './complete.ts'
 import { Failure } from '../../../shell/system/errors.ts'
+import type { TestedLesson } from './pytest.ts'
 import { evaluate } from './python.ts'
 import { Interrupted, openLabAccess, type TerminalPorts, type Tone } from './lab-access.ts'
 import { runCommandLine } from './run-in-shell.ts'
@@ -46,6 +47,7 @@ export function createTerminal(
   workspace: WorkspaceStore,
   settings: SettingsStore,
   ports: TerminalPorts,
+  lesson: TestedLesson,
 ): TerminalStore {
   let ids = 0
   let variables: Record<string, string> = {}
@@ -56,7 +58,7 @@ export function createTerminal(
     const say = (tone: Tone, text: string, prompt = '') => {
       set({ lines: [...get().lines, { id: ++ids, tone, prompt, text }].slice(-MAX_LINES) })
     }
-    const lab = openLabAccess(run, workspace, say, ports)
+    const lab = openLabAccess(run, workspace, say, ports, lesson)
     const session: Session = {
       clear: () => set({ lines: [] }),
       history: () => get().history,

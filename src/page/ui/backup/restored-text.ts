@@ -38,6 +38,7 @@ export function restoredText(restored: Restored, cards: readonly LessonCard[]): 
     kept.length > 0 &&
       `Skipped the files for ${lessons(kept)}, which you have changed in this browser. ` +
         'To use the backup’s, reset all the lesson’s files, then restore again.',
+    restored.versions.length > 0 && `Restored the checked versions of ${plural(restored.versions.length, 'lesson')}.`,
     projects.length > 0 && `Restored ${plural(projects.length, 'project')}: ${quoted(projects)}.`,
     copies.length > 0 &&
       'Where a project differs from the one in this browser, you now have both. ' +

@@ -30,6 +30,10 @@ export default function DiffView({ path, before, after, labels: [beforeLabel, af
     const original = monaco.editor.createModel(before, language)
     const modified = monaco.editor.createModel(after, language)
     for (const model of [original, modified]) model.updateOptions({ bracketColorizationOptions: NO_BRACKET_COLOURS })
+    const labels: monaco.editor.IDiffEditorConstructionOptions = {
+      originalAriaLabel: beforeLabel,
+      modifiedAriaLabel: afterLabel,
+    }
     const editor = monaco.editor.createDiffEditor(host.current, {
       ...EDITOR_OPTIONS,
       readOnly: true,
@@ -41,13 +45,14 @@ export default function DiffView({ path, before, after, labels: [beforeLabel, af
       enableSplitViewResizing: false,
       // In Python and YAML, indentation has a meaning.
       ignoreTrimWhitespace: false,
-      originalAriaLabel: beforeLabel,
-      modifiedAriaLabel: afterLabel,
+      ...labels,
     })
     editor.setModel({ original, modified })
     const compared = editor.onDidUpdateDiff(() => {
       compared.dispose()
       editor.revealFirstDiff()
+      // Monaco forgets the two labels when it chooses between the layouts.
+      editor.updateOptions(labels)
     })
     return () => {
       compared.dispose()

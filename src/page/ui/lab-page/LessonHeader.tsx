@@ -2,6 +2,7 @@ import { Command as CommandIcon, FlaskConical, Keyboard } from 'lucide-react'
 import { lazy, Suspense } from 'react'
 import {
   checksUnderWay,
+  passedEarlier,
   summariseChecks,
   useAppStores,
   useCheckCount,
@@ -9,6 +10,7 @@ import {
   useLesson,
   useLessonStores,
   useProgress,
+  useWorkspace,
 } from '../../stores/index.ts'
 import { Brand } from '../brand/Brand.tsx'
 import { useCommand } from '../workbench/commands/use-command.ts'
@@ -95,12 +97,14 @@ export function LessonHeader() {
   )
 }
 
-/** The result of the latest check run, or else the best so far. */
+/** [U59] The result of the latest check run, or else the best so far. It says if that was for other files. */
 function ChecksPassed() {
   const lesson = useLesson()
   const results = useChecks((checks) => checks.results)
   const best = useProgress((progress) => progress.byLesson[lesson.id])
   const planned = useChecks((checks) => (checks.status === 'running' ? checks.planned : null))
+  const isStale = useChecks((checks) => checks.stale)
+  const isAsPassed = useWorkspace((workspace) => passedEarlier(best, workspace))
   const latest = summariseChecks(results)
   const total = Math.max(useCheckCount(), latest.length, best?.total ?? 0)
   // A check has not passed until it has run on all its seeds.
@@ -110,8 +114,9 @@ function ChecksPassed() {
       ? latest.filter(({ id, outcome }) => outcome === 'passed' && !unfinished.includes(id)).length
       : (best?.passed.length ?? 0)
   if (total === 0 || lesson.sitting) return null
+  const isEarlier = passed > 0 && (latest.length > 0 ? isStale : !isAsPassed)
   return (
-    <p className={styles.passed}>
+    <p className={styles.passed} data-earlier={isEarlier || undefined}>
       <span className={styles.dots} aria-hidden="true">
         {total <= 12 &&
           Array.from({ length: total }, (_, i) => <i key={i} className={i < passed ? styles.on : styles.off} />)}
@@ -120,6 +125,17 @@ function ChecksPassed() {
         {passed} of {total}
         <span className={styles.word}> checks</span>
       </span>
+      {isEarlier && (
+        <span className={styles.earlier}>
+          {latest.length > 0 || best?.work ? (
+            <>
+              earlier<span className={styles.word}> version</span>
+            </>
+          ) : (
+            'at best'
+          )}
+        </span>
+      )}
     </p>
   )
 }

@@ -50,10 +50,13 @@ export function whenRunning(stores: Stores, act: () => void): void {
 /** Shows the terminal and runs a command in it, instead of one that still waits there. Starts the lab if necessary. */
 export function enterInTerminal(stores: Pick<LessonStores, 'run' | 'ui' | 'terminal'>, line: string): void {
   stores.ui.getState().showPanel('terminal')
-  whenRunning(stores, () => {
-    stores.terminal().then(
-      (terminal) => terminal.getState().enterInstead(line),
-      () => toast('The terminal could not be loaded. Check the connection and try again.', 'failed'),
-    )
-  })
+  whenRunning(stores, () => enterNow(stores, line))
+}
+
+/** Runs a command in the terminal, whether or not the lab is running. */
+export function enterNow({ terminal }: Pick<LessonStores, 'terminal'>, line: string): void {
+  terminal().then(
+    (opened) => opened.getState().enterInstead(line),
+    () => toast('The terminal could not be loaded. Check the connection and try again.', 'failed'),
+  )
 }

@@ -5,11 +5,13 @@ import {
   FilePlus,
   FlaskConical,
   FolderOpen,
+  History,
   ListRestart,
   PencilLine,
   RotateCcw,
   Scale,
   Trash2,
+  Undo2,
 } from 'lucide-react'
 import { canEdit, type LessonStores } from '../../stores/index.ts'
 import type { MenuEntry } from '../design/index.ts'
@@ -17,7 +19,7 @@ import { countEdited } from './count-edited.ts'
 
 /** The entries of the menu beside the tabs. They load when it opens (U18). */
 export function filesMenu(
-  { folder, sitting, workspace }: LessonStores,
+  { folder, sitting, workspace, versions, lesson }: LessonStores,
   hasSolution: boolean,
   command: (id: string) => void,
 ): MenuEntry[] {
@@ -83,6 +85,23 @@ export function filesMenu(
       onSelect: () => command('reset-all'),
     },
     'line',
+    ...(versions === undefined || lesson.sitting
+      ? []
+      : [
+          {
+            id: 'last-passing',
+            title: 'Back to my last passing version',
+            icon: <Undo2 />,
+            disabled: !isEditing,
+            onSelect: () => command('last-passing'),
+          },
+          {
+            id: 'versions',
+            title: 'Compare with an earlier version…',
+            icon: <History />,
+            onSelect: () => command('versions'),
+          },
+        ]),
     ...(hasSolution
       ? [
           {

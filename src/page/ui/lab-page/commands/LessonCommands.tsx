@@ -12,6 +12,7 @@ import { useKeyListener } from './use-key-listener.ts'
 import { CommandContext } from '../../workbench/commands/use-command.ts'
 
 const SolutionDialog = lazy(() => import('../../lesson/SolutionDialog.tsx'))
+const VersionsDialog = lazy(() => import('../../versions/VersionsDialog.tsx'))
 const ReportDialog = lazy(() => import('../../help/ReportDialog.tsx'))
 const PlacesDialog = lazy(() => import('../../places/PlacesDialog.tsx'))
 
@@ -20,6 +21,7 @@ type Overlay =
   | 'palette'
   | 'keys'
   | 'solution'
+  | 'versions'
   | 'report'
   | 'places'
   | 'reset-file'
@@ -52,6 +54,11 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       },
       openKeys: () => setOverlay('keys'),
       openSolution: () => setOverlay('solution'),
+      openVersions: () => setOverlay('versions'),
+      restoreLastPassing: () =>
+        void import('../../versions/restore.ts')
+          .then(({ restoreLastPassing }) => restoreLastPassing(stores, tell))
+          .catch(() => tell(NOT_LOADED)),
       openReport: () => setOverlay('report'),
       openPlaces: () => setOverlay('places'),
       confirmReset: (what) => setOverlay(`reset-${what}`),
@@ -112,6 +119,11 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       {overlay === 'solution' && (
         <Suspense>
           <SolutionDialog onClose={close} />
+        </Suspense>
+      )}
+      {overlay === 'versions' && (
+        <Suspense>
+          <VersionsDialog onClose={close} />
         </Suspense>
       )}
       {overlay === 'report' && (

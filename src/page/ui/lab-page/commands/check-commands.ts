@@ -1,6 +1,7 @@
 import { hasPassed, passedEarlier, type AppStores, type LessonStores } from '../../../stores/index.ts'
 import { pathThrough, wayOn } from '../../course/next-lesson.ts'
 import { placeOf } from '../../course/lesson-position.ts'
+import { enterNow } from '../../workbench/ensure-lab.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 
 /** Runs the checks. Once every check has passed, the same key leads on. */
@@ -35,5 +36,37 @@ export function checkCommands(
   return [
     { ...command, paletteOnly: true },
     { id: 'go-on', title, group: 'Lab', keys: 'Ctrl+Enter', run },
+  ]
+}
+
+/** The learner's own tests, and the versions that Check has kept. */
+export function testCommands(stores: LessonStores, page: PageActions): Command[] {
+  const pytest: Command = {
+    id: 'pytest',
+    title: 'Run my tests with pytest',
+    group: 'Lab',
+    paletteOnly: true,
+    run() {
+      stores.ui.getState().showPanel('terminal')
+      enterNow(stores, 'pytest')
+    },
+  }
+  if (stores.versions === undefined || stores.lesson.sitting) return [pytest]
+  return [
+    pytest,
+    {
+      id: 'versions',
+      title: 'Compare with an earlier version…',
+      group: 'Files',
+      paletteOnly: true,
+      run: page.openVersions,
+    },
+    {
+      id: 'last-passing',
+      title: 'Back to my last passing version',
+      group: 'Files',
+      paletteOnly: true,
+      run: page.restoreLastPassing,
+    },
   ]
 }

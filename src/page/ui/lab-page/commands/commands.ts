@@ -18,7 +18,7 @@ import { toEvent } from '../../workbench/time/next-event.ts'
 import { editorActions } from '../../editor/actions.ts'
 import { sidebarCommands } from '../../workbench/files/sidebar-commands.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
-import { checkCommands } from './check-commands.ts'
+import { checkCommands, testCommands } from './check-commands.ts'
 import { courseCommands, destinations } from '../../course/search/course-commands.ts'
 import { layoutCommands } from '../../workbench/commands/layout-commands.ts'
 import { apply, runAgain } from '../../workbench/commands/run-commands.ts'
@@ -40,6 +40,7 @@ export function commandsOf(app: AppStores, stores: LessonStores, page: PageActio
       ...time(stores, page),
       ...sidebarCommands(app, stores),
       ...files(stores, page),
+      ...testCommands(stores, page),
       ...view(app, stores, page),
       ...layoutCommands(app, stores),
       ...places(app, stores, page),

@@ -22,6 +22,7 @@ import { byReason } from './by-reason.ts'
 import { CheckItem, CheckItemUnderWay, SameFailure } from './CheckItem.tsx'
 import { TextWithLinks } from '../parts/TextWithLinks.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
+import { VersionButtons } from './VersionButtons.tsx'
 import styles from './ChecksPanel.module.css'
 
 /** The results of the checks: which passed, which did not, why, and the moment that shows it. */
@@ -120,7 +121,16 @@ export function ChecksPanel() {
   }
   if (status === 'idle') {
     return (
-      <EmptyState icon={<ListChecks />} title="Not checked yet" action={check('Check')}>
+      <EmptyState
+        icon={<ListChecks />}
+        title="Not checked yet"
+        action={
+          <>
+            {check('Check')}
+            <VersionButtons />
+          </>
+        }
+      >
         Each check runs your services in a fresh lab.{' '}
         {lesson.points > 0 && `They are worth ${countText(lesson.points, 'point')}. `}
         <Kbd keys="Ctrl+Enter" />
@@ -172,6 +182,11 @@ export function ChecksPanel() {
         list
       )}
       {status === 'done' && !isOwn && <Footnote hasGuards={results.some(({ guard }) => guard)} />}
+      {status === 'done' && !isOwn && (
+        <div className={styles.head}>
+          <VersionButtons />
+        </div>
+      )}
       {!isOwn && stores.shared === null && <InSchool />}
     </div>
   )

@@ -24,6 +24,8 @@ export interface PageActions {
   openPalette(): void
   openKeys(): void
   openSolution(): void
+  openVersions(): void
+  restoreLastPassing(): void
   /** Opens a report about the lesson's text. */
   openReport(): void
   /** Opens the choice of where labs run. */

@@ -43,6 +43,7 @@ const app = createStores(
       ...(map ? { log: map.events } : {}),
     }),
     readLab: () => ({ lab: map?.lab ?? lab, problems: [] }),
+    versionStorage: () => Promise.reject(new Error('The harness stores nothing.')),
     loadWorld: async () => undefined,
     projectOf: async (_lesson, files) => files,
     links: () => import('../../../../../src/page/app/run-links.ts'),

@@ -1,0 +1,28 @@
+import type { FileEdits } from '../contract.ts'
+
+/** A lesson's files at one moment. */
+export interface Version {
+  /** In ms since 1970. */
+  at: number
+  /** As in a draft: the differences from the lesson's own files. */
+  edits: FileEdits
+  /** `unchecked`: the checks could not run. `replaced`: the learner restored another version over these files. */
+  outcome: 'passed' | 'failed' | 'unchecked' | 'replaced'
+  /** The number of checks that passed, and of all checks. Both are 0 without a verdict. */
+  passed: number
+  total: number
+}
+
+/** The versions of a lesson, latest first. */
+export interface LessonVersions {
+  lessonId: string
+  versions: Version[]
+}
+
+/** Each call may reject. */
+export interface VersionStorage {
+  load(lessonId: string): Promise<Version[]>
+  all(): Promise<LessonVersions[]>
+  /** Replaces a lesson's versions in one transaction, and resolves to the new ones. */
+  update(lessonId: string, change: (stored: Version[]) => Version[]): Promise<Version[]>
+}

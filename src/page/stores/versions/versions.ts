@@ -1,0 +1,102 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import { hasSameEdits } from '../backup/drafts.ts'
+import { summariseChecks } from '../check-summary.ts'
+import type { Verdict } from '../contract.ts'
+import { applyEdits, editsOf, type ProjectFiles } from '../files.ts'
+import type { LessonProgress, StorePorts } from '../ports.ts'
+import type { ProgressStore } from '../progress.ts'
+import { canEdit, type WorkspaceStore } from '../workspace.ts'
+import { mergeVersions } from './merge.ts'
+import type { Version } from './types.ts'
+
+export interface VersionsState {
+  /** Latest first. */
+  versions: readonly Version[]
+  /** Why versions are not stored, in words for the learner; '' while they are. */
+  problem: string
+  /** Reads the stored versions again, because another tab or a backup may have added some. */
+  load(): Promise<void>
+  /** Keeps the files of a Check. `verdict` is null if the checks could not run. */
+  keep(files: ProjectFiles, verdict: Verdict | null): Promise<void>
+  /**
+   * Replaces the learner's files as a loss that can be undone, and keeps the present ones as a version. `same`: they
+   * are that version already. `held`: another tab is editing them.
+   */
+  restore(version: Version): 'restored' | 'same' | 'held'
+}
+
+export type VersionsStore = StoreApi<VersionsState>
+
+const NOT_STORED = 'These versions last only while this page is open: the browser’s storage is full or blocked.'
+
+/** [U58] The versions of a lesson's files that the learner can compare and restore. */
+export function createVersions(
+  lessonId: string,
+  workspace: WorkspaceStore,
+  progress: ProgressStore,
+  ports: Pick<StorePorts, 'versionStorage' | 'now'>,
+): VersionsStore {
+  const { start } = workspace.getState()
+  /** Those that the browser has refused so far. Each later write tries them again. */
+  let unstored: Version[] = []
+
+  return createStore<VersionsState>()((set, get) => {
+    const show = (known: readonly Version[], problem: string): void =>
+      set({ versions: withPassedWork(mergeVersions(unstored, known), progress.getState().byLesson[lessonId]), problem })
+
+    async function add(version: Omit<Version, 'at'>): Promise<void> {
+      const adding = (unstored = mergeVersions([{ ...version, at: ports.now() }], unstored))
+      show(get().versions, get().problem)
+      try {
+        const stored = await (await ports.versionStorage()).update(lessonId, (own) => mergeVersions(adding, own))
+        unstored = unstored.filter((one) => !adding.includes(one))
+        show(stored, '')
+      } catch {
+        show(get().versions, NOT_STORED)
+      }
+    }
+
+    return {
+      versions: [],
+      problem: '',
+      async load() {
+        try {
+          const stored = await (await ports.versionStorage()).load(lessonId)
+          show(stored, unstored.length > 0 ? get().problem : '')
+        } catch {
+          show(get().versions, NOT_STORED)
+        }
+      },
+      keep(files, verdict) {
+        const checks = summariseChecks(verdict?.results ?? [])
+        const passed = checks.filter(({ outcome }) => outcome === 'passed').length
+        const outcome = checks.length === 0 ? 'unchecked' : passed === checks.length ? 'passed' : 'failed'
+        return add({ edits: editsOf(start, files), outcome, passed, total: checks.length })
+      },
+      restore(version) {
+        const { files, hold, active, applyEdits: change } = workspace.getState()
+        const restored = applyEdits(start, version.edits)
+        const changes = editsOf(files, restored)
+        const paths = Object.keys(changes)
+        if (paths.length === 0) return 'same'
+        if (!canEdit(hold)) return 'held'
+        const edits = editsOf(start, files)
+        // Undo lasts only while the page is open.
+        if (Object.keys(edits).length > 0 && !get().versions.some((kept) => hasSameEdits(kept.edits, edits)))
+          void add({ edits, outcome: 'replaced', passed: 0, total: 0 })
+        const shown = [active, ...paths].find((path) => paths.includes(path) && restored[path] !== undefined)
+        change(changes, shown)
+        return 'restored'
+      },
+    }
+  })
+}
+
+/** A lesson that passed in an earlier release or on another device has its passing files only in the progress. */
+function withPassedWork(versions: Version[], progress: LessonProgress | undefined): Version[] {
+  if (progress?.work === undefined) return versions
+  const { work, finished = 0, total } = progress
+  if (versions.some(({ outcome, edits }) => outcome === 'passed' && hasSameEdits(edits, work.edits))) return versions
+  const version: Version = { at: finished, edits: work.edits, outcome: 'passed', passed: total, total }
+  return [...versions, version].sort((a, b) => b.at - a.at)
+}
