@@ -1,4 +1,4 @@
-import { explained } from '../contract/failure-text.ts'
+import { explained } from '../contract/explained.ts'
 import type { Verdict } from '../contract/grade.ts'
 import { withGuards } from '../contract/guards.ts'
 import type { Lesson, LoadedLesson } from '../contract/lesson.ts'

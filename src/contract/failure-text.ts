@@ -1,16 +1,6 @@
-import type { Files } from './files.ts'
-import type { CheckRequest, CheckResult, Finding } from './grade.ts'
+import type { CheckResult, Finding } from './grade.ts'
 
 type Failure = Pick<CheckResult, 'hidden' | 'message' | 'hint' | 'cause'>
-
-/** [G39] The part of a request that asks for causes. `starter`: the files that the learner began with. */
-export const explained = (starter: Readonly<Files>): Pick<CheckRequest, 'explain'> => ({
-  explain: {
-    starter: Object.fromEntries(
-      Object.entries(starter).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
-    ),
-  },
-})
 
 /**
  * [G46] What a reader of a failed check gets, in this order. A mistake leads, and displaces the hint. Of a hidden check,

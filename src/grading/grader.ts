@@ -1,6 +1,6 @@
 import { messageOf } from '../lib/error-message.ts'
 import { sha256 } from '../node/system/files.ts'
-import { explained } from '../contract/failure-text.ts'
+import { explained } from '../contract/explained.ts'
 import { isSame, type Files } from '../contract/files.ts'
 import { GRADED_RUNS, type CheckRequest, type CheckResult, type StartFailure, type Verdict } from '../contract/grade.ts'
 import { passedOnEverySeed, selecting, withGuards } from '../contract/guards.ts'

@@ -1,5 +1,6 @@
 import path from 'node:path'
-import { explained, failureLines } from '../../contract/failure-text.ts'
+import { explained } from '../../contract/explained.ts'
+import { failureLines } from '../../contract/failure-text.ts'
 import type { Files } from '../../contract/files.ts'
 import { servicesIn } from '../../contract/folder.ts'
 import { gradedFiles, gradedLab } from '../../contract/learner-files.ts'

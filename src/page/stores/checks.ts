@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { explained } from '../../contract/failure-text.ts'
+import { explained } from '../../contract/explained.ts'
 import { starterOf } from '../../contract/milestones.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import {

@@ -9,7 +9,7 @@ import { canEdit, type WorkspaceStore } from '../workspace.ts'
 import { mergeVersions } from './merge.ts'
 import type { Version } from './types.ts'
 
-export interface VersionsState {
+interface VersionsState {
   /** Latest first. */
   versions: readonly Version[]
   /** Why versions are not stored, in words for the learner; '' while they are. */

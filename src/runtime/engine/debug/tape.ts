@@ -61,7 +61,11 @@ export async function makeTape(
     const addSource = (file: string, text: string): void => {
       if (!file.endsWith('.py')) return
       const { files } = world.state
-      const path = likeliest(file, spec.name, Object.keys(files).filter((one) => files[one] === text))
+      const path = likeliest(
+        file,
+        spec.name,
+        Object.keys(files).filter((one) => files[one] === text),
+      )
       if (path !== undefined) life.sources.set(file, { path, text })
     }
     for (const [file, text] of Object.entries(textsOf(spec.files))) addSource(file, text)
