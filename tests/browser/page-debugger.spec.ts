@@ -1,5 +1,5 @@
 import fs from 'node:fs'
-import { SHOP } from '../debugger/shop.ts'
+import { SHOP } from '../runtime/debug/shop.ts'
 import { violations } from './axe.ts'
 import { withPicker } from './folder-picker.ts'
 import {

@@ -11,7 +11,7 @@ import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { windowAround } from '../../src/views/debugger/index.ts'
-import { play, record } from '../debugger/recorded.ts'
+import { play, record } from '../runtime/debug/recorded.ts'
 
 const runtime = createNodeRuntime()
 afterAll(() => runtime.dispose())

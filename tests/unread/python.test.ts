@@ -39,6 +39,12 @@ const HARMLESS: Record<string, string[]> = {
     'net/sockets.py sendmsg(*)',
     'net/sockets.py sendto(*)',
   ],
+  'they are options for pdb, which never starts': [
+    'debugger/breakpoints.py _on_breakpoint(*)',
+    'debugger/breakpoints.py _on_breakpoint(**)',
+    'program/entry_points.py _ignore_breakpoint(*)',
+    'program/entry_points.py _ignore_breakpoint(**)',
+  ],
   'they are hints, or they configure something that is refused or reported': [
     'eventloop/connections.py connect_accepted_socket(**)',
     'net/polling.py __init__(flags)',

@@ -56,7 +56,7 @@ const walks = (part: string): Suite => ({
 export const SUITES: Suite[] = [
   { name: 'solutions', files: ['tests/lessons/solutions.test.ts'], batches: foldersIn('lessons'), isCore: true },
   ...foldersIn('lessons').map(lessons),
-  { name: 'debugger', files: ['tests/debugger/*.test.ts'] },
+  { name: 'debugger', files: ['tests/runtime/debug/*.test.ts'] },
   { name: 'recordings', files: ['tests/lessons/recordings.test.ts'], batches: foldersIn('lessons') },
   {
     name: 'reordered',

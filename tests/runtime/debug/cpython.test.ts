@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { afterAll, expect, it } from 'vitest'
-import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { variablesAt } from '../../src/views/debugger/index.ts'
+import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
+import { variablesAt } from '../../../src/views/debugger/index.ts'
 import { PROGRAMS } from './programs.ts'
 import { play, record, runOf } from './recorded.ts'
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import type { LabEvent } from '../../src/contract/events.ts'
-import { RECORDING_LIMITS } from '../../src/contract/recording.ts'
-import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { effectOf, readValue, variablesAt, windowAround } from '../../src/views/debugger/index.ts'
+import type { LabEvent } from '../../../src/contract/events.ts'
+import { RECORDING_LIMITS } from '../../../src/contract/recording.ts'
+import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
+import { effectOf, readValue, variablesAt, windowAround } from '../../../src/views/debugger/index.ts'
 import { at, play, post, record, requestFor, runOf } from './recorded.ts'
 import { SHOP } from './shop.ts'
 
