@@ -87,6 +87,9 @@ terms:
   - term: breaking change
     also: [breaking changes]
     means: A change that stops existing clients from working, such as removing a field, changing its type or making it required.
+  - term: breakpoint
+    also: [breakpoints]
+    means: A mark on a line of code. When the program reaches that line, it pauses, so that you can look at its variables in a debugger.
   - term: broker
     also: [brokers, message broker]
     means: A server that accepts messages from producers, stores them, and delivers them to consumers. Kafka and RabbitMQ are brokers.
@@ -214,6 +217,8 @@ terms:
   - term: deadlock
     also: [deadlocks]
     means: A standstill in which each of several parties waits for a lock that another of them holds. Taking locks in a consistent order prevents it.
+  - term: debugger
+    means: A tool that follows a program line by line, and shows its variables at each step.
   - term: deduplication
     also: [deduplicate]
     means: Recognising a repeated message by its ID, and skipping it.

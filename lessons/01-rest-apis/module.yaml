@@ -3,6 +3,7 @@ order:
   - 00-before-you-start
   - 01-first-endpoint
   - 02-errors
+  - 13-debugging
   - 03-idempotent-methods
   - 04-settings
   - 09-design-a-resource

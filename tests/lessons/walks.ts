@@ -194,6 +194,10 @@ export const WALKS: Record<string, Walk> = {
     solution: ['send order-to-a-long-address'],
     predictions: [[2, 1]],
   },
+  '01-rest-apis/13-debugging': {
+    start: ['send order-a-teapot', 'send send-the-order-of-mia', 'send order-a-heavy-parcel'],
+    solution: ['send send-the-order-of-mia', 'send order-a-heavy-parcel', 'send order-two-kettles'],
+  },
   '01-rest-apis/20-project-1': {
     start: [],
     solution: [

@@ -6,6 +6,7 @@ import { countText } from '../../../views/reducers/units.ts'
 import { CorePath } from '../course/CorePath.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { CourseOverview } from '../course/CourseOverview.tsx'
+import { Debugging } from '../course/Debugging.tsx'
 import {
   coreOf,
   lengthText,
@@ -37,6 +38,7 @@ export function CourseIndex() {
         <Hero />
         {parts.length > 1 && <CourseOverview parts={parts} />}
         {cards.some(({ daily }) => daily) && <Today />}
+        <Debugging />
         <CorePath />
         {parts.length === 0 ? (
           <p className={styles.none}>This build has no lessons. Add a folder under lessons/ and build again.</p>

@@ -1,0 +1,3 @@
+# Weighs nine cups as one.
+fails: [test_postage]
+hint: "as often as it appears"
