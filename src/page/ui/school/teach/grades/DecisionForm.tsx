@@ -5,7 +5,7 @@ import { Field, Form } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
 import { ReasonField, Select, Tick } from '../controls.tsx'
 import styles from '../teach.module.css'
-import { fromField, TIME_FIELD, TIME_ZONE, toField } from '../times.ts'
+import { fromField, TIME_FIELD, TIME_ZONE, timeText, toField } from '../times.ts'
 import { useClass } from '../use-class.ts'
 import { rounded } from '../words.ts'
 
@@ -57,6 +57,7 @@ export function DecisionForm({
   const { isInstructor } = useClass()
   const [typed, setTyped] = useState<Partial<Texts>>({})
   const texts = { ...textsOf(decision), ...typed }
+  const extension = fromField(texts.extension)
   const field = (name: keyof Texts) => ({
     value: texts[name],
     disabled: !isInstructor && name !== 'comment',
@@ -106,6 +107,11 @@ export function DecisionForm({
           onChange={({ target }) => setTyped({ ...typed, excused: String(target.checked) })}
         />
       </div>
+      {extension !== null && standing.due !== null && extension < standing.due && typed.extension !== undefined && (
+        <p role="status">
+          This is earlier than the learner’s present deadline, {timeText(standing.due)}. Is the date right?
+        </p>
+      )}
       <ReasonField />
     </Form>
   )
