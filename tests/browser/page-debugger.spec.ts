@@ -119,6 +119,7 @@ test('[DB6] a breakpoint stops the whole lab, so no timeout fires', async ({ pag
   await order(page)
   await expect(place(page)).toContainText('stock stock/main.py:12', SLOW)
   await expect(variable(page, /^left = 9/)).toBeVisible()
+  await expect(page.getByText('The lab is paused at a breakpoint.')).toBeVisible()
   await press(page, 'F10', 'stock/main.py:13')
   await expect(page.getByText('The lab is paused before this step.')).toBeVisible()
   await shot(page, 'breakpoint')

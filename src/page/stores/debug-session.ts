@@ -19,6 +19,8 @@ export interface DebugSession {
   store: StoreApi<DebugState>
   /** The number of events that have happened. A step after them shows what the paused lab is going to do. */
   happened: number
+  /** The lab has paused at the breakpoint that is being debugged. */
+  isAtBreakpoint: boolean
   /** Shows a step, and moves the time bar, the map and the panels to it. */
   goTo(step: number | undefined): void
   /** Goes to the next breakpoint of the recording. Without one, closes the debugger and lets the lab run on. */
@@ -117,6 +119,7 @@ export function openDebugSession(stores: LessonStores, source: LogSource, seq: n
   return {
     store,
     happened: events.length,
+    isAtBreakpoint: source.kind === 'run' && run.getState().clock.stoppedAt === seq,
     goTo,
     resume,
     close,

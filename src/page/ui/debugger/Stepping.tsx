@@ -24,7 +24,7 @@ export function Stepping({ session, timeline, step }: Props) {
   const [chosen, setChosen] = useState<{ step: number; shown: number; line?: number } | null>(null)
   const { shown, line } = chosen?.step === step ? chosen : { shown: step, line: undefined }
   const { recording } = timeline
-  const note = noteAt(recording, step, session.happened)
+  const note = noteAt(recording, step, session)
   useEffect(() => setComparing(false), [timeline])
   return (
     <>
@@ -68,13 +68,14 @@ export function Stepping({ session, timeline, step }: Props) {
 }
 
 /** [DB7] What the learner must know about a step that its line does not show. */
-function noteAt(recording: Recording, step: number, happened: number): string {
+function noteAt(recording: Recording, step: number, { happened, isAtBreakpoint }: DebugSession): string {
   const { kind, events } = recording.steps[step]!
   if (kind === 'raise') return `This line ${effectOf(recording, step)}`
   if (kind === 'skip')
     return `This line ran more than ${RECORDING_LIMITS.rounds} times without waiting for anything. Its further rounds are not recorded.`
   if (events >= happened)
     return 'The lab is paused before this step. This is what happens if you continue and change nothing.'
+  if (isAtBreakpoint && recording.gaps.length === 0) return 'The lab is paused at a breakpoint. Press F5 to continue.'
   return recording.gaps
     .map(({ process, t, reason }) =>
       reason === 'limit'
