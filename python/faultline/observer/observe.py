@@ -22,6 +22,8 @@ from .values import fields_of, message_of, name_of, show, variables_of
 TOOL = 3
 # How often a place is reported in one step. A loop that computes would otherwise take far longer than it did.
 VISITS = 40
+# The most exceptions of a chain, which may be a circle.
+CHAIN = 8
 
 _REQUEST_LINE = re.compile(rb"([A-Z]+ \S+) HTTP/1")
 # These steer a program; they are no errors.
@@ -95,7 +97,13 @@ def _on_line(code: CodeType, line: int) -> object:
         return monitoring.DISABLE
     # The setting belongs to a thread's state, of which each strand has its own.
     sys.set_coroutine_origin_tracking_depth(1)
-    return _tell("line", file=code.co_filename, line=line)
+    return _tell("line", **_function(sys._getframe(1)), isImport=_is_import(sys._getframe(1)))
+
+
+def _is_import(frame: FrameType) -> bool:
+    while frame.f_back is not None and _is_own(frame.f_back):
+        frame = frame.f_back
+    return frame.f_code.co_name == "<module>" and frame.f_globals.get("__name__") != "__main__"
 
 
 def _on_return(code: CodeType, offset: int, value: object) -> object:
@@ -134,8 +142,19 @@ def _tell_raise(error: BaseException, frame: FrameType, line: int) -> None:
     number = fields_of(error).setdefault(_NUMBER, next(_numbers))
     message = invalid_fields(error) or message_of(error)
     place = {**_place(frame), "line": line}
-    _tell("raise", **place, number=number, type=name_of(type(error)), message=message, variables=variables_of(frame))
+    numbers = [fields_of(one).get(_NUMBER) for one in _chain(error)[1:]]
+    identity = {"number": number, "context": next(filter(None, numbers), 0), "type": name_of(type(error))}
+    _tell("raise", **place, **identity, message=message, variables=variables_of(frame))
     _tell_unstarted([*frame.f_locals.values(), error.obj if type(error) is AttributeError else None])
+
+
+def _chain(error: BaseException | None) -> list[BaseException]:
+    """Returns an exception, the one that was under way when it was raised, and so on."""
+    chain: list[BaseException] = []
+    while error is not None and len(chain) < CHAIN:
+        chain.append(error)
+        error = BaseException.__dict__["__context__"].__get__(error)
+    return chain
 
 
 @_harmless
@@ -165,9 +184,11 @@ def _tell_failed_tasks() -> None:
     """A task that failed while the service was starting has printed nothing if the program still holds it."""
     for task in [one for one in gc.get_objects() if type(one) is asyncio.Task]:
         error: Any = task._exception if task._log_traceback else None  # pyright: ignore[reportAttributeAccessIssue]
-        own = [one for one in _steps(error and error.__traceback__) if _is_own(one.tb_frame)]
-        for one in reversed(own):
-            _tell_raise(error, one.tb_frame, one.tb_lineno)
+        own: list[TracebackType] = []
+        for link in reversed(_chain(error)):
+            own = [one for one in _steps(link.__traceback__) if _is_own(one.tb_frame)]
+            for one in reversed(own) if not issubclass(type(link), _CONTROL) else ():
+                _tell_raise(link, one.tb_frame, one.tb_lineno)
         if own:
             _tell("escape", **_function(own[0].tb_frame), number=fields_of(error)[_NUMBER], endsTask=True)
 

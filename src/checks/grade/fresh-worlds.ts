@@ -1,5 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
+import type { Observed } from '../../contract/process.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import { startAll, type NotStarted } from './wait-until-ready.ts'
 import type { GradeWorld } from './advance-time.ts'
@@ -60,6 +61,19 @@ export class FreshWorlds {
   /** Boots the lab before the first check on this seed. */
   async prepare(seed: number): Promise<void> {
     if (this.#booted?.seed !== seed) await this.#boot(seed)
+  }
+
+  /** [G40] Starts the lab in a world of its own, whose programs report what they do. Returns its log. */
+  async observeStart(seed: number, observer: (observed: Observed) => void): Promise<LabEvent[]> {
+    const world = this.#deps.createWorld({ ...this.#run, seed, commands: [] }, () => {})
+    try {
+      world.observe?.(observer)
+      await world.boot()
+      await startAll(world, this.#run.lab)
+      return [...world.log.events]
+    } finally {
+      world.dispose()
+    }
   }
 
   dispose(): void {

@@ -19,6 +19,7 @@ export const startLimit = ({ services, cluster }: Lab): number =>
     cluster ? 300 : 60,
   )
 const LOG_LINES = 12
+const LONGEST = 200
 /** Docker, too, considers a container started once it has been up for this long. */
 export const STARTED_AFTER = 10 * SECOND
 
@@ -90,10 +91,21 @@ export function crashOf(world: GradeWorld, lab: Lab, name: string): NotStarted {
   const exit = exits.at(-1)
   const place = placeOf(world, lab, name)
   const ended = `it ended with code ${exit?.code ?? world.process(name)!.exitCode}`
-  const reason = `${ended}${exit?.detail ? `: ${exit.detail}` : ''}${place ? ` (${place.file}:${place.line})` : ''}`
   // After restarts, the log has the same traceback many times.
   const lastAttempt = world.log.events.slice((exits.at(-2)?.seq ?? -1) + 1, exit && exit.seq + 1)
+  const detail = exit?.detail ? `: ${exit.detail}` : lastWords(logOf(lastAttempt, [name]))
+  const reason = `${ended}${detail}${place ? ` (${place.file}:${place.line})` : ''}`
   return notStarted(world, name, reason, lastAttempt, place)
+}
+
+/** [G21] The last line of a log, apart from the one with which uvicorn ends every failed start-up. */
+function lastWords(log: string): string {
+  const line = log
+    .split('\n')
+    .map((one) => one.replace(/^ERROR: +/, '').trim())
+    .findLast((one) => one !== '' && !one.startsWith('Application startup failed'))
+  if (line === undefined) return ''
+  return `, after it printed: ${line.length > LONGEST ? `${line.slice(0, LONGEST - 1)}\u2026` : line}`
 }
 
 /** Whether a process waits for its restart, or has just had one. */

@@ -149,7 +149,6 @@ def typed() -> dict:
     expect(said[2]).toEqual([
       'GET /order?count=5 got 409, expected 201',
       'For `GET /order?count=5`, orders/main.py:14 raised `HTTPException`.',
-      '  orders/main.py:10 | LEFT = 5',
       '  orders/main.py:11 | @app.get("/order")',
       '  orders/main.py:12 | def order(count: int):',
       '  orders/main.py:13 |     if count >= LEFT:',
@@ -209,5 +208,158 @@ async def slow():
   it('[G41] is the exception that made the server give up while it was starting', async () => {
     const { said } = await graded('@app.on_event("startup")\ndef start(): PRICES["tea"]\n', ['/'])
     expect(said[0]).toContain("orders raised an exception at orders/main.py:11: `KeyError: 'tea'`")
+  })
+
+  it('[G41] [G45] is an exception in a library rather than one that was caught on purpose, which is no mistake', async () => {
+    const { said, results } = await graded(
+      `@app.get("/busy")
+async def busy(text: bool):
+    try:
+        PRICES["tea"]
+    except KeyError:
+        raise HTTPException(
+            503, headers={"Retry-After": "5" if text else 5}
+        ) from None
+@app.get("/logs")
+def logs():
+    try:
+        PRICES["tea"]
+    except KeyError:
+        __import__("traceback").print_exc()
+`,
+      ['/busy?text=0', '/busy?text=1', '/logs'],
+    )
+    expect(said[0]!.slice(0, 3)).toEqual([
+      "orders raised an exception in a library, after orders/main.py:15 raised `HTTPException`: `AttributeError: 'int' object has no attribute 'encode'`",
+      '  orders/main.py:15 | raise HTTPException(',
+      '  orders/main.py:16 |     503, headers={"Retry-After": "5" if text else 5}',
+    ])
+    expect(said[0]!.join()).not.toContain('KeyError')
+    expect(said[1]![1]).toBe("orders raised an exception at orders/main.py:13, and caught it: `KeyError: 'tea'`")
+    expect(said[2]![1]).toContain('main.py:21, and caught it')
+    expect(results.slice(1).map(({ cause }) => cause?.mistake)).toEqual([undefined, undefined])
+  })
+
+  it('[G41] [G42] is what an exception in `finally` hides, also in a task that failed at start-up', async () => {
+    const worker = (job: string): string => `queue, TASKS = asyncio.Queue(), []
+async def work():
+    job = ${job}
+    try:
+        print(job.mail)
+    finally:
+        queue.task_done()
+@app.on_event("startup")
+async def start(): TASKS.append(asyncio.create_task(work()))
+`
+    expect((await graded(worker('queue.get()'), ['/prices/cup'])).said[0]![0]).toMatch(
+      /^orders\/main.py:12 calls `get\(\)` without `await`/,
+    )
+    expect((await graded(worker('{}'), ['/prices/cup'])).said[0]![0]).toBe(
+      "orders raised an exception at orders/main.py:14, which ended its task: `AttributeError: 'dict' object has no attribute 'mail'`. Then orders/main.py:16 raised `ValueError`, which hid it.",
+    )
+  })
+
+  it('[G41] [G43] [G45] displaces the hint: a router that is left out, a wrong argument, a logging error', async () => {
+    const { said } = await graded(
+      `import fastapi, logging
+router = fastapi.APIRouter(prefix="/orders")
+@router.get("/{id}")
+def order(id: int): return {}
+@app.get("/tea")
+async def tea(): return await price("tea")
+handler = logging.StreamHandler()
+handler.setFormatter(logging.Formatter)
+logging.getLogger("shop").addHandler(handler)
+@app.get("/log")
+def log(): logging.getLogger("shop").error("sold")
+@app.get("/both")
+def both(): return httpx2.get("http://stock:8002/prices/tea").price
+`,
+      ['/orders/1', '/tea', '/log', '/both'],
+    )
+    expect(said.map(([first]) => first)).toEqual([
+      expect.stringContaining(
+        'although orders/main.py:12 declares it. Is `router` the app that runs, or included in it?',
+      ),
+      "orders raised an exception at orders/main.py:9: `KeyError: 'tea'`",
+      expect.stringMatching(
+        /^orders could not log the entry of orders\/main.py:20: `TypeError: Formatter.format\(\) missing/,
+      ),
+      expect.stringContaining("no attribute 'price'`. At orders/main.py:22, orders sent"),
+    ])
+    expect(said[2]).toContain('  orders/main.py:17 | handler.setFormatter(logging.Formatter)')
+    expect(said.join()).not.toContain('Hint')
+  })
+
+  it('[G41] [G45] is what Lambda says about a handler that it cannot find', async () => {
+    const compose = `services:
+  orders:
+    image: public.ecr.aws/lambda/python:3.14
+    command: main.handler
+    volumes: ["./orders:/var/task"]
+`
+    const check = `def test_it(lab):
+    r = lab.post("http://orders:8080/2015-03-31/functions/function/invocations", json={})
+    assert r.json() == {}, "the function failed"
+`
+    const { results } = await grade(
+      { 'compose.yaml': compose, 'orders/main.py': 'def lambda_handler(event, context): return {}\n' },
+      { 'checks/test_it.py': check },
+      { explain: { starter: { 'compose.yaml': compose } } },
+    )
+    expect(failureLines(results[0]!)).toEqual([
+      "Lambda could not load orders: `Runtime.HandlerNotFound: Handler 'handler' missing on module 'main'`",
+      '  orders/main.py:1 | def lambda_handler(event, context): return {}',
+      'the function failed',
+    ])
+  })
+
+  it('[G21] [G42] is the line at which a start-up waits, or the last line of the log', async () => {
+    const waits = `async def work():
+    await asyncio.Event().wait()
+@app.on_event("startup")
+async def start():
+    await asyncio.create_task(work())
+`
+    expect((await graded(waits, ['/'])).said[0]![1]).toBe(
+      'The start-up of orders never got past orders/main.py:14. The last line to run was orders/main.py:11.',
+    )
+    expect((await graded('del app\n', ['/'])).said[0]![0]).toMatch(
+      /^orders did not start: it ended with code \d, after it printed: Error loading ASGI app. Attribute "app" not found/,
+    )
+  })
+
+  it("[G43] lists seven lines that ran, with a helper's condition and without definitions", async () => {
+    const { said } = await graded(
+      `SEATS = 3
+class Sale:
+    count: int = 3
+def sell():
+    sale = Sale()
+${Array.from({ length: 6 }, (_, i) => `    step = ${i}\n`).join('')}    if sale.count >= SEATS:
+        raise LookupError
+@app.get("/sell")
+def place():
+    try:
+        sell()
+    except LookupError:
+        raise HTTPException(409)
+`,
+      ['/sell'],
+    )
+    expect(said[0]!.slice(1)).toEqual([
+      'For `GET /sell`, orders/main.py:28 raised `HTTPException`, after orders/main.py:22 had raised `LookupError`. 5 more of your lines are left out.',
+      '  orders/main.py:18 | step = 3',
+      '  orders/main.py:19 | step = 4',
+      '  orders/main.py:20 | step = 5',
+      '  orders/main.py:21 | if sale.count >= SEATS:',
+      '  orders/main.py:22 |     raise LookupError',
+      '  orders/main.py:27 | except LookupError:',
+      '  orders/main.py:28 |     raise HTTPException(409)',
+      '  sale = Sale()',
+      '  SEATS = 3',
+      '  step = 5',
+      'Hint: Read the lesson.',
+    ])
   })
 })

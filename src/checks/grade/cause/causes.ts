@@ -6,12 +6,14 @@ import { failedCall, wrongHost, wrongPort } from './calls.ts'
 import { missingCommit } from './commits.ts'
 import { blockedLoop, endlessLoop, forgottenAwait } from './event-loop.ts'
 import { exception } from './exceptions.ts'
+import { libraryException, loggingError, platformError } from './library-exceptions.ts'
 import { earlierLines, response } from './lines-run.ts'
 import { lostMessages } from './messages.ts'
 import { rejectionOf } from './rejections.ts'
-import { replay } from './replay.ts'
+import { replay, replayStart, type Replayed } from './replay.ts'
 import { Scene, type Found } from './scene.ts'
 import { Sources } from './sources.ts'
+import { silentProcess, waitingStart } from './start-up.ts'
 
 const FINDINGS = 3
 
@@ -20,6 +22,8 @@ export class Causes {
   readonly #lab: Lab
   readonly #worlds: FreshWorlds
   readonly #sources: Sources | undefined
+  /** A lab that does not start fails every check in the same way. By seed. */
+  readonly #starts = new Map<number, Replayed | null>()
 
   constructor({ run, explain }: CheckRequest, worlds: FreshWorlds) {
     this.#lab = run.lab
@@ -38,7 +42,7 @@ export class Causes {
       const replayed = await replay(this.#worlds, result, log)
       if (replayed) scene = new Scene(sources, replayed, result)
     }
-    const all = result.notStarted ? this.#atStart(scene, result) : this.#findings(scene)
+    const all = result.notStarted ? await this.#atStart(scene, result) : this.#findings(scene)
     const mistake = sources.isEdited ? all[0]?.mistake : undefined
     const findings = result.hidden && !result.notStarted ? [] : all.map(({ mistake: _, ...finding }) => finding)
     return findings.length > 0 || mistake ? { findings, ...(mistake && { mistake }) } : undefined
@@ -46,6 +50,8 @@ export class Causes {
 
   #findings(scene: Scene): Found[] {
     const rejection = scene.call && rejectionOf(scene, scene.call)
+    const [call, raised] = [failedCall(scene), exception(scene)]
+    const thrown = raised?.isIntended ? undefined : raised?.finding
     // A cause comes before what follows from it: a wrong address raises an exception, too.
     const known = [
       endlessLoop(scene),
@@ -53,31 +59,43 @@ export class Causes {
       wrongPort(scene, this.#lab),
       wrongHost(scene, this.#lab),
       rejection,
-      ...this.#errors(scene),
+      libraryException(scene),
+      ...this.#errors(thrown, call),
+      loggingError(scene),
+      platformError(scene),
       missingCommit(scene),
       lostMessages(scene),
       blockedLoop(scene),
     ].filter((one) => one !== undefined)
     const mistake = known.find((one) => one.mistake)
     if (mistake) return [mistake]
-    const lines = [rejection && !scene.isStatusWanted ? undefined : response(scene), earlierLines(scene)].filter(
-      (one) => one !== undefined,
-    )
+    // A call's error response says less than the exception for which the other service sent it.
+    if (raised?.isIntended) known.splice(call && known.at(-1) === call ? -1 : known.length, 0, raised.finding)
+    const isExplained = rejection && !scene.isStatusWanted
+    const lines = isExplained ? [] : [response(scene), earlierLines(scene)].filter((one) => one !== undefined)
     return [...known, ...lines].slice(0, FINDINGS)
   }
 
-  #errors(scene: Scene): (Found | undefined)[] {
-    const [call, raised] = [failedCall(scene), exception(scene)]
+  #errors(raised: Found | undefined, call: Found | undefined): (Found | undefined)[] {
     if (call?.mistake) return [call]
     // An exception often follows from an error response that nobody has looked at.
-    if (call && raised?.mistake) return [{ ...raised, text: `${raised.text} ${call.text}` }]
+    if (call && raised?.mistake) return [{ ...raised, text: `${raised.text.replace(/\.?$/, '.')} ${call.text}` }]
     return [raised, call]
   }
 
   /** The message names the error. It lacks the line's text, and the place of an error that the server has caught. */
-  #atStart(scene: Scene, { notStarted }: CheckResult): Found[] {
+  async #atStart(scene: Scene, result: CheckResult): Promise<Found[]> {
     const known = endlessLoop(scene) ?? wrongPort(scene, this.#lab) ?? wrongHost(scene, this.#lab)
-    const one = known ?? (notStarted?.file === undefined ? exception(scene) : undefined)
+    const raised = result.notStarted?.file === undefined ? exception(scene)?.finding : undefined
+    const one = known ?? raised ?? (await this.#waiting(scene, result))
     return one ? [one] : []
+  }
+
+  async #waiting(scene: Scene, result: CheckResult): Promise<Found | undefined> {
+    const { seed, notStarted } = result
+    if (!notStarted || !scene.sources.isEdited || !silentProcess(scene, notStarted.service)) return undefined
+    if (!this.#starts.has(seed)) this.#starts.set(seed, await replayStart(this.#worlds, seed))
+    const start = this.#starts.get(seed)
+    return start ? waitingStart(new Scene(scene.sources, start, result), notStarted.service) : undefined
   }
 }

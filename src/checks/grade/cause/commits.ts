@@ -1,3 +1,4 @@
+import { lastLinesFor } from './lines-run.ts'
 import { ofKind } from './observations.ts'
 import { found, isFor, requestText, statusOf, type Found, type Scene } from './scene.ts'
 import { placeText, type Line } from './sources.ts'
@@ -66,7 +67,7 @@ function inPostgres(scene: Scene): Found | undefined {
     if (/^\s*(BEGIN|START)/i.test(begin) && /^\s*ROLLBACK/i.test(end))
       return found(
         `${requestText(call)} got ${statusOf(call)}, but its ${WRITES.exec(write.text.trim())![0].toUpperCase()} was never committed: the transaction was rolled back.`,
-        [],
+        lastLinesFor(scene, call, 4),
       )
   }
   return undefined

@@ -1,7 +1,7 @@
 import { MS, SECOND } from '../../../lib/time.ts'
 import { ofKind } from './observations.ts'
 import { found, type Found, type Scene } from './scene.ts'
-import { placeText } from './sources.ts'
+import { placeText, type Line } from './sources.ts'
 
 const LOOP = /^\s*(while|(async )?for) /
 const NEVER_AWAITED = /^(\S+):(\d+): RuntimeWarning: coroutine '(?:[\w.<>]*\.)?(\w+)' was never awaited/m
@@ -34,8 +34,8 @@ export function forgottenAwait(scene: Scene): Found | undefined {
     const place = { process, file, line: Number(line) }
     return name && sources.at(place)?.text.includes(`${name}(`) ? [{ ...place, name, isDropped: true }] : []
   })
-  for (const coroutine of [...ofKind(observations, 'coroutine'), ...warned]) {
-    const line = sources.at(coroutine)
+  const told = [...ofKind(observations, 'coroutine'), ...warned].map((one) => ({ ...one, line: sources.at(one) }))
+  for (const { line, ...coroutine } of [...told, ...heldInVariables(scene)]) {
     // A task that is cancelled before its first step drops its coroutine, too.
     if (!line || /\b(create_task|ensure_future|gather|wait_for)\(/.test(line.text)) continue
     if (!isNamed && !(coroutine.isDropped && !/\bfor\b|\.append\(/.test(line.text))) continue
@@ -43,6 +43,24 @@ export function forgottenAwait(scene: Scene): Found | undefined {
     return { ...found(text, [line]), ...(sources.isNew(line) && { mistake: `await ${placeText(line)}` }) }
   }
   return undefined
+}
+
+/** A coroutine from before the replay does not know where it was made, but its variable shows that. */
+function heldInVariables({
+  sources,
+  observations,
+}: Scene): { line: Line | undefined; name: string; isDropped: false }[] {
+  return ofKind(observations, 'raise').flatMap((raised) =>
+    raised.variables.flatMap(([variable, value]) => {
+      const [, name] = /^<coroutine (?:.*\.)?(\w+)>$/.exec(value) ?? []
+      const place = sources.at(raised)
+      if (!name || !place) return []
+      const assigns = (text: string): boolean =>
+        text.trimStart().split(/[ :=]/)[0] === variable && text.includes(`${name}(`) && !/\bawait\b/.test(text)
+      const line = sources.written(assigns).findLast((one) => one.file === place.file && one.line <= place.line)
+      return [{ line, name, isDropped: false as const }]
+    }),
+  )
 }
 
 /** [G42] The longest call that kept a service from doing anything else. */

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../contract/grade.ts'
+import { OF_NETWORK, ownLines, quoted, typeIn } from './library-exceptions.ts'
 import { ofKind, type ObservationOf } from './observations.ts'
 import { tracebacksIn } from './printed-tracebacks.ts'
 import { found, isFor, originOf, statusOf, type Found, type Origin, type Scene } from './scene.ts'
@@ -12,58 +13,76 @@ interface Raised extends Origin {
   /** The learner's lines that it passed, innermost first. */
   lines: Line[]
   variables: Finding['variables']
-  /** `caught`: by a clause that catches everything, or on the way to a server error. `task`: it ended a task, which prints nothing. */
-  fate: 'raised' | 'caught' | 'task'
+  /**
+   * `task`: it ended a task, which prints nothing. `swallowed`: by a clause that catches everything. `caught`: on
+   * purpose, and printed or on the way to a server error.
+   */
+  fate: 'raised' | 'task' | 'swallowed' | 'caught'
+  /** The clause that caught it, and what ran next. */
+  handler?: Line[]
+  /** A sentence about the exception before or after it in a chain, with its line. */
+  chained?: { text: string; line: Line }
 }
 
 /** No program means to raise these, whatever its input. */
 const TYPOS = /^(NameError|UnboundLocalError|ImportError|ModuleNotFoundError|SyntaxError|IndentationError)$/
 /** These come from the code, not from the network or a fault. */
 const SLIPS = /^(AttributeError|TypeError|ProgrammingError|Undefined(Column|Table|Function)(Error)?|RecursionError)$/
-/** These may come from a slow or failing service, which is what many lessons are about. */
-const OF_NETWORK = /Timeout|Connect|Protocol|ReadError|WriteError|Integrity/
-const LONGEST = 300
+const CATCHES_ALL = /^\s*except(\s+(Base)?Exception\b|:)/
 
+const isHandled = ({ fate }: Raised): boolean => fate === 'swallowed' || fate === 'caught'
 const isSlip = ({ type }: Raised): boolean => TYPOS.test(type) || SLIPS.test(type)
 
-/** [G41] The exception that explains a failure best. Of several, that is the earliest: the others follow from it. */
-export function exception(scene: Scene): Found | undefined {
+/**
+ * [G41] The exception that explains a failure best. Of several, that is the earliest: the others follow from it.
+ * `isIntended`: the program has caught it on purpose.
+ */
+export function exception(scene: Scene): { finding: Found; isIntended: boolean } | undefined {
   const printed = printedIn(scene)
-  const all = [...observedIn(scene, printed), ...printed].filter(({ lines }) => lines.length > 0)
+  const observed = observedIn(scene, printed)
+  const keyOf = ({ type, lines }: Raised): string => `${type} ${placeText(lines[0]!)}`
+  // The log does not show that the program has caught an exception and printed it itself.
+  const caught = new Set(observed.filter(({ fate }) => fate === 'caught').map(keyOf))
+  const all = [...observed, ...printed.filter((one) => one.lines.length > 0 && !caught.has(keyOf(one)))]
   const rank = (one: Raised): number =>
-    (scene.concerns(one) ? 0 : 2) + (isSlip(one) ? 0 : 3) + (one.fate === 'caught' && !TYPOS.test(one.type) ? 4 : 0)
+    (scene.concerns(one) ? 0 : 2) +
+    (isSlip(one) ? 0 : 3) +
+    (one.fate === 'caught' ? 10 : one.fate === 'swallowed' && !TYPOS.test(one.type) ? 4 : 0)
   const [best] = all
-    .filter((one) => scene.concerns(one) || one.fate !== 'caught' || isSlip(one) || one.type === 'KeyError')
+    .filter((one) => scene.concerns(one) || !isHandled(one) || isSlip(one) || one.type === 'KeyError')
     .toSorted((a, b) => rank(a) - rank(b) || a.seq - b.seq)
   if (!best) return undefined
-  const { type, message, lines, variables, fate } = best
+  const { type, message, lines, variables, fate, handler = [], chained } = best
   const place = placeText(lines[0]!)
   const service = scene.sources.serviceOf(best.process)
   const when = scene.concerns(best) || scene.isMeanwhile(best) ? '' : 'Apart from this request, '
-  const then = { raised: '', caught: ', and caught it', task: ', which ended its task' }[fate]
+  const then = isHandled(best) ? ', and caught it' : fate === 'task' ? ', which ended its task' : ''
   const finding = found(
-    `${when}${service} raised an exception at ${place}${then}: \`${message.replaceAll('`', "'")}\``,
-    [lines[0], lines.find((line) => scene.sources.isNew(line))],
+    `${when}${service} raised an exception at ${place}${then}: ${quoted(message)}${chained ? `. ${chained.text}.` : ''}`,
+    [lines[0], lines.find((line) => scene.sources.isNew(line)), ...handler, chained?.line],
   )
   const { variables: named } = found('', lines.slice(0, 1), variables)
   const origins = scene.sources.isNew(lines[0]!) || isSlip(best) ? assignments(scene, best, named) : []
-  return {
+  const whole = {
     ...found(finding.text, [...finding.code, ...origins]),
     variables: named,
     ...(isMistake(scene, best) && { mistake: `${type} ${place}` }),
   }
+  return { finding: whole, isIntended: fate === 'caught' }
 }
 
 /** [G45] The lesson's own lines may raise because a feature is missing, and any line because of a fault. */
 function isMistake(scene: Scene, one: Raised): boolean {
   const { sources } = scene
+  if (one.fate === 'caught') return false
   if (TYPOS.test(one.type)) return true
   if (OF_NETWORK.test(one.type)) return false
   if (/^\s*(raise|assert)\b|raise_for_status/.test(one.lines[0]!.text)) return false
   const isHarmful = scene.call && statusOf(scene.call) >= 500 && scene.concerns(one) && !scene.isStatusWanted
-  if (one.fate === 'caught' && (!isHarmful || scene.isDisturbed)) return false
+  if (one.fate === 'swallowed' && (!isHarmful || scene.isDisturbed || !isSlip(one))) return false
   if (isSlip(one)) return one.lines.some((line) => sources.isNew(line))
-  return sources.isNew(one.lines[0]!) && scene.concerns(one) && !scene.isDisturbed
+  const blamed = isHarmful ? one.lines : one.lines.slice(0, 1)
+  return blamed.some((line) => sources.isNew(line)) && scene.concerns(one) && !scene.isDisturbed
 }
 
 /** The lines that last gave a value to the variables that are `None`, because that is where it went wrong. */
@@ -76,50 +95,95 @@ function assignments({ sources, observations }: Scene, one: Raised, variables: F
   return names.flatMap((name) => before.findLast(({ text }) => text.trimStart().startsWith(`${name} = `)) ?? [])
 }
 
-function printedIn({ log, sources }: Scene): Raised[] {
-  return tracebacksIn(log).map(({ event, exception: text, frames }) => ({
+function printedIn(scene: Scene): Raised[] {
+  return tracebacksIn(scene.log).map(({ event, exception: text, frames }) => ({
     ...originOf(event),
     process: event.process,
-    type: /^[\w.]*/.exec(text)![0].split('.').at(-1)!,
-    message: text.length > LONGEST ? `${text.slice(0, LONGEST - 1)}\u2026` : text,
-    lines: frames.flatMap((frame) => sources.at({ ...frame, process: event.process }) ?? []).toReversed(),
+    type: typeIn(text),
+    message: text,
+    lines: ownLines(scene, event.process, frames).toReversed(),
     variables: [],
     fate: 'raised',
   }))
 }
 
-/** Leaves out the exceptions that a program raises or catches on purpose. */
+/** An exception, whatever has become of it. */
+type Life = Omit<Raised, 'fate'> & { fate: Raised['fate'] | null; context: number }
+
+/** Leaves out the exceptions that a program raises or catches on purpose, unless a server error follows. */
 function observedIn(scene: Scene, printed: Raised[]): Raised[] {
-  const { sources, observations } = scene
-  const lives = Map.groupBy(ofKind(observations, 'raise', 'escape'), (one) => `${one.process} ${one.number}`)
-  return [...lives.values()].flatMap((life): Raised[] => {
-    const raises = ofKind(life, 'raise')
-    const [first, last] = [raises[0], life.at(-1)!]
-    const lines = raises.flatMap((one) => sources.at(one) ?? [])
-    if (!first || lines.length === 0 || first.type === 'HTTPException') return []
-    const { process, seq, conn, type, variables } = first
-    const place = placeText(lines[0]!)
-    const alike = printed.filter((one) => one.process === process && one.type === type && one.seq >= seq)
-    const same = alike.find((one) => one.conn === conn && one.lines[0] && placeText(one.lines[0]) === place)
-    const fate = fateOf(scene, last, same !== undefined)
-    // Python's own text has more, such as "Did you mean". Pydantic's first line only counts the errors.
-    const message = same && type !== 'ValidationError' ? same.message : [type, first.message].filter(Boolean).join(': ')
-    return fate ? [{ process, seq, conn, type, message, lines, variables, fate }] : []
-  })
+  const groups = Map.groupBy(ofKind(scene.observations, 'raise', 'escape'), (one) => `${one.process} ${one.number}`)
+  const lives = new Map<string, Life>()
+  for (const [key, group] of groups) {
+    const life = lifeOf(scene, group, printed)
+    if (life) lives.set(key, life)
+  }
+  for (const later of [...lives.values()].toReversed()) {
+    const first = lives.get(`${later.process} ${later.context}`)
+    if (first && (later.fate === 'raised' || later.fate === 'task')) chain(scene, first, later)
+  }
+  return [...lives.values()].flatMap(({ fate, ...life }) => (fate ? [{ ...life, fate }] : []))
 }
 
-function fateOf(scene: Scene, last: ObservationOf<'raise' | 'escape'>, isPrinted: boolean): Raised['fate'] | null {
-  if (isPrinted) return 'raised'
+/** [G41] An exception in `finally` or `except` takes the place of the first, unless that was caught by its name. */
+function chain({ sources }: Scene, first: Life, later: Life): void {
+  const clause = later.lines
+    .flatMap((line) => [line, ...sources.blocksAround(line)])
+    .find(({ text }) => /^\s*(except|finally)\b/.test(text))
+  const [from, to] = [first.lines[0]!, later.lines[0]!]
+  later.chained = { text: `Before it, ${placeText(from)} had raised ${quoted(first.message)}`, line: from }
+  if (clause && /^\s*except/.test(clause.text) && !CATCHES_ALL.test(clause.text)) return
+  first.fate = later.fate
+  first.handler = []
+  first.chained = { text: `Then ${placeText(to)} raised \`${later.type}\`, which hid it`, line: to }
+}
+
+function lifeOf(scene: Scene, group: ObservationOf<'raise' | 'escape'>[], printed: Raised[]): Life | undefined {
+  const raises = ofKind(group, 'raise')
+  const [first, last] = [raises[0], group.at(-1)!]
+  const lines = ownLines(scene, last.process, raises)
+  if (!first || lines.length === 0 || first.type === 'HTTPException') return undefined
+  const { process, seq, conn, type, variables, context } = first
+  const place = placeText(lines[0]!)
+  const alike = printed.filter((one) => one.process === process && one.type === type && one.seq >= seq)
+  const same = alike.find((one) => one.conn === conn && one.lines[0] && placeText(one.lines[0]) === place)
+  // Python's own text has more, such as "Did you mean". Pydantic's first line only counts the errors.
+  const message = same && type !== 'ValidationError' ? same.message : [type, first.message].filter(Boolean).join(': ')
+  const handler = last.kind === 'raise' ? handlerOf(scene, last) : []
+  const isNamed = handler[0] !== undefined && !CATCHES_ALL.test(handler[0].text)
+  const fate = same ? (isNamed ? 'caught' : 'raised') : fateOf(scene, last, handler)
+  return {
+    process,
+    seq,
+    conn,
+    type,
+    message,
+    lines,
+    variables,
+    fate,
+    context,
+    handler: fate === 'raised' ? [] : handler,
+  }
+}
+
+/** The `except` clause that has caught an exception, and the line that ran next. */
+function handlerOf({ observations, sources }: Scene, last: ObservationOf<'raise'>): Line[] {
+  const from = observations.indexOf(last) + 1
+  const next = ofKind(observations.slice(from, from + 12), 'line')
+    .flatMap((one) => sources.at(one) ?? [])
+    .filter(({ text }) => !/^\s*(async )?with /.test(text))
+  const isClause = (i: number): boolean => /^\s*except\b/.test(next[i]?.text ?? '')
+  const at = next.findIndex((_, i) => isClause(i) && !isClause(i + 1))
+  return at < 0 ? [] : next.slice(at, at + 2)
+}
+
+function fateOf(scene: Scene, last: ObservationOf<'raise' | 'escape'>, [clause]: Line[]): Life['fate'] {
   if (last.kind === 'escape') {
     if (last.endsTask) return 'task'
     const call = scene.calls.find((one) => isFor(one, last))
     return call && statusOf(call) === 500 ? 'raised' : null
   }
+  if (CATCHES_ALL.test(clause?.text ?? '')) return 'swallowed'
   const { call, isDisturbed } = scene
-  if (call && statusOf(call) >= 500 && scene.concerns(last) && !isDisturbed) return 'caught'
-  const from = scene.observations.indexOf(last) + 1
-  const next = ofKind(scene.observations.slice(from, from + 12), 'line').map((one) => scene.sources.at(one)?.text ?? '')
-  const clauses = next.filter((text) => !/^\s*(async )?with /.test(text))
-  const handler = clauses.find((text, i) => /^\s*except\b/.test(text) && !/^\s*except\b/.test(clauses[i + 1] ?? ''))
-  return /^\s*except(\s+(Base)?Exception\b|:)/.test(handler ?? '') ? 'caught' : null
+  return call && statusOf(call) >= 500 && scene.concerns(last) && !isDisturbed ? 'caught' : null
 }

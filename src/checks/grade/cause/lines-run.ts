@@ -1,22 +1,22 @@
-import { ofKind, type Observation } from './observations.ts'
+import type { Finding } from '../../../contract/grade.ts'
+import { ofKind, type Observation, type ObservationOf } from './observations.ts'
 import { isHandler } from './rejections.ts'
 import { found, isFor, requestText, statusOf, type Call, type Found, type Scene } from './scene.ts'
 import { placeText, type Line } from './sources.ts'
 
-/** The most lines to show of those that the learner has written. */
-const LINES = 10
-const DEFINITIONS = 4
+/** The most lines of a listing: with the check's title and message, they fill the first screen. */
+const LINES = 7
+const CONSTANT = /^([A-Z][A-Z\d_]*)(?:: \w+)? = (-?[\d._]+|"[^"]*"|'[^']*'|True|False)\s*(#.*)?$/
+/** These say least about an outcome, so they are left out first. */
+const ROUTINE = /^\s*((async )?with |else:|finally:|print\(|if [\w.]+ is None:)/
 
 /** [G43] The line that made the response, with the learner's lines that led to it. */
 export function response(scene: Scene): Found | undefined {
   const { call, sources } = scene
   if (!call) return undefined
   const observed = scene.observedFor(call).filter(({ seq }) => seq <= (call.outcome?.seq ?? Infinity))
-  const ran = writtenAmong(
-    scene,
-    scene.observations.filter((one) => scene.concerns(one) && scene.isMeanwhile(one)),
-  )
-  const exits = ofKind(observed, 'return', 'escape')
+  const during = scene.observations.filter((one) => scene.concerns(one) && scene.isMeanwhile(one))
+  const exits = ofKind(observed, 'return', 'escape').filter(({ name }) => name !== '<module>')
   const exit =
     exits.findLast((one) => isHandler(scene, one)) ?? exits.find(({ kind }) => kind === 'escape') ?? exits.at(-1)
   if (statusOf(call) === 0) {
@@ -24,27 +24,48 @@ export function response(scene: Scene): Found | undefined {
     const line = last && sources.at(last)
     if (!line || (exit && isHandler(scene, exit))) return undefined
     const blocks = sources.blocksAround(line).filter(({ text }) => /^\s*while /.test(text))
-    return found(`${requestText(call)} got no response. Its last line was ${placeText(line)}.`, [
-      line,
-      ...blocks,
-      ...ran.slice(-LINES),
-    ])
+    const text = `${requestText(call)} got no response. Its last line was ${placeText(line)}.`
+    return listing(scene, text, [line, ...blocks], writtenAmong(scene, during).toReversed())
   }
   if (!exit) return undefined
   const end = exit.kind === 'return' ? exit : ofKind(observed, 'raise').find(({ number }) => number === exit.number)
   const line = end && sources.at(end)
   if (!end || !line) return undefined
   const head = isHandler(scene, exit) ? sources.at({ ...exit, line: exit.first }) : undefined
-  const condition = sources.blocksAround(line).find(({ text }) => /^\s*(if|elif|except)\b/.test(text))
   const isImplicit = end.kind === 'return' && end.value === 'None' && !/^\s*return\b/.test(line.text)
   const how = isImplicit
     ? `\`${exit.name}\` ended at ${placeText(line)} without a \`return\``
     : `${placeText(line)} ${end.kind === 'return' ? `returned \`${end.value}\`` : `raised \`${end.type}\``}`
-  const text = `For ${requestText(call)}, ${how}.${ran.length > LINES ? ` These are the last ${LINES} of your lines that ran.` : ''}`
+  // An HTTPException in an `except` clause only translates what a helper has decided.
+  const first =
+    end.kind === 'raise' ? ofKind(observed, 'raise').find(({ number }) => number === end.context) : undefined
+  const origin = first && sources.at(first)
+  const decisive = [line, ...(origin ? [origin] : [])].flatMap((one) => [
+    one,
+    ...sources
+      .blocksAround(one)
+      .filter(({ text }) => /^\s*(if|elif|except)\b/.test(text))
+      .slice(0, 1),
+  ])
+  const at = during.indexOf(first ?? end) + 1
+  const ran = [...writtenAmong(scene, during.slice(0, at)).toReversed(), ...writtenAmong(scene, during.slice(at))]
   const signature = head ? sources.head(head) : []
-  const shown = [line, ...(condition ? [condition] : []), ...ran.slice(-LINES).toReversed()]
-  const finding = found(text, [...shown, head, ...signature.filter((one) => sources.isNew(one))], end.variables)
-  return withDefinitions(scene, finding, signature)
+  const isReturned = end.kind === 'return'
+  // The decorator decides the status of what is returned, and the model what gets that far.
+  const declared = isReturned && !scene.isStatusWanted ? signature.slice(0, 1) : []
+  const fields =
+    isReturned && scene.says('422') ? sources.definitions(signature).filter(({ text }) => /^\s/.test(text)) : []
+  const text = `For ${requestText(call)}, ${how}${origin ? `, after ${placeText(origin)} had raised \`${first.type}\`` : ''}.`
+  const spare = signature.filter((one, i) => i === 0 || sources.isNew(one))
+  const variables = [...end.variables, ...(first?.variables ?? [])]
+  return listing(scene, text, [...decisive, ...declared, ...fields], ran, { spare, variables })
+}
+
+/** [G44] The last lines that the learner has written of those that ran for a request. */
+export function lastLinesFor(scene: Scene, call: Call, count: number): Line[] {
+  const observed = scene.observedFor(call)
+  const exit = observed.findLastIndex((one) => one.kind === 'return' && isHandler(scene, one))
+  return writtenAmong(scene, exit < 0 ? observed : observed.slice(0, exit)).slice(-count)
 }
 
 /** [G43] What the learner's code did before, or apart from, the request: for the last write, or in the background. */
@@ -60,36 +81,70 @@ export function earlierLines(scene: Scene): Found | undefined {
   )
   const others = observations.filter((one) => !call || !scene.concerns(one))
   const ran = ofKind(others, 'line').filter((one) => {
-    const line = scene.sources.at(one)
-    return line && scene.sources.isNew(line) && !shown.has(placeText(line))
+    const line = writtenAt(scene, one)
+    return line && !shown.has(placeText(line))
   })
-  const callOf = (one: Observation): Call | undefined => calls.findLast((some) => isFor(some, one))
+  // A function's platform passes a request on, so only the time tells what was done for it.
+  const isOf = (some: Call, one: Observation): boolean =>
+    scene.sources.isPlatform(some.request.to) && scene.sources.isPlatform(one.process)
+      ? one.seq > some.request.seq && one.seq <= (some.outcome?.seq ?? Infinity)
+      : isFor(some, one)
+  const callOf = (one: Observation): Call | undefined => calls.findLast((some) => isOf(some, one))
   const lastCall = (test: (one: Call) => boolean) =>
-    calls.filter(test).findLast((some) => ran.some((one) => isFor(some, one)))
+    calls.filter(test).findLast((some) => ran.some((one) => isOf(some, one)))
   const background = ran.slice(-200).filter((one) => callOf(one) === undefined)
   const write = lastCall(({ request }) => request.method !== 'GET') ?? (call ? undefined : lastCall(() => true))
   const isBackground = background.length > 0 && (!write || background.at(-1)!.seq > write.request.seq)
-  const chosen = isBackground ? background : write ? ran.filter((one) => isFor(write, one)) : []
+  const chosen = isBackground ? background : write ? ran.filter((one) => isOf(write, one)) : []
   const lines = writtenAmong(scene, chosen)
   if (lines.length === 0) return undefined
-  const which = lines.length > LINES ? `these were the last ${LINES} of your lines to run` : 'these lines of yours ran'
   const when = isBackground ? 'In the background' : `${call ? 'Earlier, for' : 'For'} ${requestText(write!)}`
-  return withDefinitions(scene, found(`${when}, ${which}.`, lines.slice(-LINES)))
+  return listing(scene, `${when}, these lines of yours ran.`, [], lines.toReversed())
 }
 
-/** Constants and models have run long before, but decide what these lines do. */
-function withDefinitions({ sources }: Scene, finding: Found, more: Line[] = []): Found {
-  const definitions = sources.definitions([...finding.code, ...more]).slice(0, DEFINITIONS)
-  return { ...finding, code: found('', [...finding.code, ...definitions]).code }
+/** `decisive` lines come before those that `ran`, of which the closest to the outcome is first. `spare` ones fill up. */
+function listing(
+  scene: Scene,
+  text: string,
+  decisive: Line[],
+  ran: Line[],
+  { spare = [], variables = [] }: { spare?: Line[]; variables?: Finding['variables'] } = {},
+): Found {
+  const { quotedNames, sources } = scene
+  const rank = (line: Line): number =>
+    line.text.split(/\W+/).some((word) => quotedNames.includes(word)) ? 0 : ROUTINE.test(line.text) ? 2 : 1
+  const unique = (lines: Line[]): Line[] => [...new Map(lines.map((line) => [placeText(line), line])).values()]
+  const all = unique([...decisive, ...ran.toSorted((a, b) => rank(a) - rank(b))])
+  const shown = unique([...all, ...spare]).slice(0, LINES)
+  const more = all.length - LINES
+  const note = more > 0 ? ` ${more} more of your lines ${more === 1 ? 'is' : 'are'} left out.` : ''
+  // Constants were set long before, but decide what these lines do.
+  const constants = sources.definitions(shown).flatMap((line): Finding['variables'] => {
+    const [, name, value] = CONSTANT.exec(line.text) ?? []
+    return name ? [[name, value!]] : []
+  })
+  return found(text + note, shown, [...constants, ...variables])
+}
+
+/** A line that the learner has written, unless it only defines something or says nothing. */
+function writtenAt({ sources }: Scene, one: ObservationOf<'line'>): Line | undefined {
+  const line = sources.at(one)
+  if (!line || one.isImport || one.name === '<lambda>' || !sources.isNew(line)) return undefined
+  if (/^\s*(try:|yield( \w+)?|[)\]}],?)$|^\s*(@|(async )?def |class )/.test(line.text)) return undefined
+  const blocks = sources.blocksAround(line)
+  // A script may do its work in a loop at the top level.
+  if (one.name === '<module>') return blocks.some(({ text }) => /^\s*(while|for) /.test(text)) ? line : undefined
+  return blocks.some(({ text }) => /^\s*(async )?def /.test(text)) ? line : undefined
 }
 
 /** The learner's own lines among those that ran, each once, in the order in which they last did. */
-function writtenAmong({ sources }: Scene, observations: readonly Observation[]): Line[] {
+function writtenAmong(scene: Scene, observations: readonly Observation[]): Line[] {
   const lines = new Map<string, Line>()
   for (const one of ofKind(observations, 'line')) {
-    const line = sources.at(one)
-    if (!line || !sources.isNew(line) || /^\s*(try:|[)\]}],?)$/.test(line.text)) continue
-    lines.delete(placeText(line))
+    const line = writtenAt(scene, one)
+    if (!line) continue
+    // A loop's head also runs last, only to end the loop.
+    if (!/^\s*for /.test(line.text)) lines.delete(placeText(line))
     lines.set(placeText(line), line)
   }
   return [...lines.values()]

@@ -7,16 +7,29 @@ const list = <T extends z.ZodMiniType>(item: T) => z.array(item).check(z.maxLeng
 const place = { file: text, line: z.int() }
 const maybePlace = { file: z.optional(text), line: z.optional(z.int()) }
 const variables = list(z.tuple([text, text]))
-/** A function that a library has called. `first`: its first line, which is that of its decorator. */
+/** A place in a function. `first`: its first line, which is that of its decorator. */
 const left = { ...place, name: text, first: z.int() }
 const errors = list(z.object({ field: list(text), message: text, input: text }))
 
 /** What python/faultline/observer reports. It runs beside the learner's code, so nothing is taken on trust. */
 const observationSchema = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('line'), ...place }),
+  /** `isImport`: it runs because a module is being imported. */
+  z.object({ kind: z.literal('line'), ...left, isImport: z.boolean() }),
+  /** A function that a library has called returns. */
   z.object({ kind: z.literal('return'), ...left, value: text, variables }),
-  /** An exception has reached one of the program's frames. `number` identifies it within its process. */
-  z.object({ kind: z.literal('raise'), ...place, number: z.int(), type: text, message: text, variables }),
+  /**
+   * An exception has reached one of the program's frames. `number` identifies it within its process. `context`: the
+   * number of the one that was under way when it was raised, or 0.
+   */
+  z.object({
+    kind: z.literal('raise'),
+    ...place,
+    number: z.int(),
+    context: z.int(),
+    type: text,
+    message: text,
+    variables,
+  }),
   /** It has left the program's code. */
   z.object({ kind: z.literal('escape'), ...left, number: z.int(), endsTask: z.boolean() }),
   /** A coroutine that was made at this place has not started. `isDropped`: and it never will. */

@@ -1,9 +1,10 @@
 import { nearest } from '../../../lib/spelling.ts'
 import { ofKind, type ObservationOf } from './observations.ts'
 import { found, requestText, statusOf, type Call, type Found, type Scene } from './scene.ts'
-import { placeText, type Line } from './sources.ts'
+import { placeText, type Line, type Sources } from './sources.ts'
 
 const ROUTES = 8
+const DECORATOR = /^\s*(@?)([\w.]+)\.(get|post|put|patch|delete)\(["']([^"']*)["']/
 
 /** [G43] Why the framework rejected a request, or a handler's result; undefined if it did not. */
 export function rejectionOf(scene: Scene, call: Call): Found | undefined {
@@ -84,8 +85,43 @@ function unrouted({ sources, isStatusWanted }: Scene, call: Call, rejection: Obs
     if (filled(route.path) !== path) return isMisspelt
     return sources.hadText(line.file, `.${call.request.method.toLowerCase()}("${route.path}"`)
   })
+  const missing = `${sources.serviceOf(process)} has no route for ${requestText(call)}`
+  const declared = wrong ? undefined : declaration(sources, call, rejection, (pattern) => filled(pattern) === path)
+  if (declared)
+    return {
+      ...found(`${missing}, although ${placeText(declared.line)} declares it. ${declared.question} ${has}`, [
+        declared.line,
+      ]),
+      ...(!isStatusWanted && { mistake: `route ${placeText(declared.line)}` }),
+    }
   return {
-    ...found(`${sources.serviceOf(process)} has no route for ${requestText(call)}. ${has}`, lines.slice(0, 3)),
+    ...found(`${missing}. ${has}`, lines.slice(0, 3)),
     ...(wrong && !isStatusWanted && { mistake: `route ${wrong.file}:${wrong.line}` }),
   }
+}
+
+/** Where the learner has written the route that the app lacks, and what may keep it from the app. */
+function declaration(
+  sources: Sources,
+  { request }: Call,
+  { process, routes }: ObservationOf<'unrouted'>,
+  fits: (pattern: string) => boolean,
+): { line: Line; question: string } | undefined {
+  const known = routes.flatMap((route) => sources.at({ process, ...route }) ?? [])
+  const folderOf = ({ file }: Line): string => file.split('/')[0]!
+  const prefixes = sources.written((text) => /\bprefix=["']/.test(text))
+  for (const line of sources.written((text) => DECORATOR.test(text))) {
+    const [, at, owner, method, path] = DECORATOR.exec(line.text) ?? []
+    if (method?.toUpperCase() !== request.method || (!at && /^\s/.test(line.text))) continue
+    if (known.length > 0 && !known.some((one) => folderOf(one) === folderOf(line))) continue
+    const prefix = /\bprefix=["']([^"']*)/.exec(prefixes.find(({ file }) => file === line.file)?.text ?? '')?.[1] ?? ''
+    if (!fits(path!) && !fits(prefix + path!)) continue
+    if (!at) return { line, question: 'A decorator begins with `@`.' }
+    const isKnown = known.some((one) => placeText(one) === placeText(line))
+    return {
+      line,
+      question: isKnown ? 'Is its prefix right?' : `Is \`${owner}\` the app that runs, or included in it?`,
+    }
+  }
+  return undefined
 }

@@ -49,6 +49,17 @@ export async function replay(
   return isSame && !isTooLong() ? { log, observations } : null
 }
 
+/** [G40] Starts the lab once more, observed from its first line on. */
+export async function replayStart(worlds: FreshWorlds, seed: number): Promise<Replayed | null> {
+  const observations: Observation[] = []
+  let count = 0
+  const log = await worlds.observeStart(seed, (observed) => {
+    const one = ++count > MOST_OBSERVATIONS ? null : readObservation(observed)
+    if (one) observations.push(one)
+  })
+  return count > MOST_OBSERVATIONS ? null : { log, observations }
+}
+
 const outcomesIn = (log: readonly LabEvent[]): Map<string, number> =>
   new Map(
     log.flatMap((event) =>

@@ -109,6 +109,16 @@ export class Scene {
     return !observed.includes(status) || wanted === '' || wanted.includes(status) || wanted.includes(`${status[0]}xx`)
   }
 
+  /** Whether the check's message has a word. */
+  says(word: string): boolean {
+    return this.#message.split(/\W+/).includes(word)
+  }
+
+  /** The names that the check's message quotes as code. */
+  get quotedNames(): string[] {
+    return this.#message.match(/(?<=`)\w+(?=`)/g) ?? []
+  }
+
   observedFor(call: Call): Observation[] {
     const isRelayed = this.#isRelayed && call === this.call
     return this.observations.filter((one) => (isRelayed ? this.isMeanwhile(one) : isFor(call, one)))

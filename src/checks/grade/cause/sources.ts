@@ -10,6 +10,8 @@ export type Line = Finding['code'][number]
 const LONGEST = 160
 /** The most lines of a function's decorators and signature. */
 const HEAD = 12
+/** The most lines to show of one statement. */
+const STATEMENT = 5
 const CONFIGURATION = /\.(py|ya?ml|env|toml|ini)$|(^|\/)Dockerfile$/
 
 export const placeText = ({ file, line }: Line): string => `${file}:${line}`
@@ -93,6 +95,18 @@ export class Sources {
     const lines = this.#linesOf(first.file).slice(first.line - 1, first.line + HEAD)
     const count = lines.findIndex((text) => /:\s*(#.*)?$/.test(text)) + 1
     return lines.slice(0, Math.max(count, 1)).map((_, i) => this.line(first.file, first.line + i)!)
+  }
+
+  /** A line, and those up to the one that closes its brackets. */
+  statement(first: Line): Line[] {
+    const lines = [first]
+    const count = (brackets: RegExp): number => lines.flatMap(({ text }) => text.match(brackets) ?? []).length
+    while (lines.length < STATEMENT && count(/[([{]/g) > count(/[)\]}]/g)) {
+      const next = this.line(first.file, first.line + lines.length)
+      if (!next) break
+      lines.push(next)
+    }
+    return lines
   }
 
   /** What the learner has written in the global variables and the classes' fields that these lines name. */
