@@ -126,6 +126,16 @@ test('[DB6] a breakpoint stops the whole lab, so no timeout fires', async ({ pag
   await page.keyboard.press('F5')
   await openPanel(page, 'Requests')
   await expect(page.getByTestId('response-status')).toHaveText('200 OK', SLOW)
+
+  // An edit at a breakpoint restarts the service, which a paused lab could not do.
+  await page.getByRole('button', { name: 'Send again' }).click()
+  await expect(place(page)).toContainText('stock/main.py:12', SLOW)
+  await page.getByRole('button', { name: 'Edit this line' }).click()
+  await page.keyboard.press('End')
+  await page.keyboard.insertText('  # slow')
+  await page.keyboard.press('ControlOrMeta+s')
+  await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible(SLOW)
+  await servicesReady(page, 'stock')
 })
 
 test('[DB1] opens a failed check at its exception, and loads nothing for that until then', async ({ page }) => {

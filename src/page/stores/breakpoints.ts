@@ -25,15 +25,34 @@ export function followBreakpoints(run: RunStore, ui: UiStore, files: () => Proje
     if (command && JSON.stringify(command) !== JSON.stringify(last?.kind === 'command' && last.command))
       run.getState().send(command)
   }
+  /** The lab is paused because of a breakpoint. New code or a new run ends that, or it would never start. */
+  let isStopped = false
+  const resume = (): void => {
+    if (isStopped) run.getState().setPace(run.getState().speed)
+  }
   return [
+    onChange(
+      run,
+      (state) => state.pace.mode === 'paused',
+      (isPaused) => (isStopped &&= isPaused),
+    ),
+    onChange(run, (state) => state.runId, resume),
     onChange(ui, (state) => state.breakpoints, send),
     onChange(ui, (state) => state.cursor === null, send),
-    onChange(run, (state) => state.reload, send),
+    onChange(
+      run,
+      (state) => state.reload,
+      (reload) => {
+        send()
+        if (reload) resume()
+      },
+    ),
     onChange(
       run,
       (state) => state.clock.stoppedAt,
       (seq = -1) => {
         if (run.getState().events[seq]?.kind !== 'process.breakpoint') return
+        isStopped = true
         ui.getState().backToNow()
         ui.getState().debug(seq)
       },

@@ -4,6 +4,7 @@ import { ofKind, type ObservationOf } from './observations.ts'
 import { tracebacksIn } from './printed-tracebacks.ts'
 import { found, isFor, originOf, statusOf, type Found, type Origin, type Scene } from './scene.ts'
 import { placeText, type Line } from './sources.ts'
+import { groupBy } from '../../../lib/group-by.ts'
 
 interface Raised extends Origin {
   process: string
@@ -112,7 +113,7 @@ type Life = Omit<Raised, 'fate'> & { fate: Raised['fate'] | null; context: numbe
 
 /** Leaves out the exceptions that a program raises or catches on purpose, unless a server error follows. */
 function observedIn(scene: Scene, printed: Raised[]): Raised[] {
-  const groups = Map.groupBy(ofKind(scene.observations, 'raise', 'escape'), (one) => `${one.process} ${one.number}`)
+  const groups = groupBy(ofKind(scene.observations, 'raise', 'escape'), (one) => `${one.process} ${one.number}`)
   const lives = new Map<string, Life>()
   for (const [key, group] of groups) {
     const life = lifeOf(scene, group, printed)

@@ -1,6 +1,7 @@
 import { nearest } from '../../../lib/spelling.ts'
 import { found, type Found, type Scene } from './scene.ts'
 import { placeText, type Line } from './sources.ts'
+import { groupBy } from '../../../lib/group-by.ts'
 
 /** [G44] A broker has refused something, or a name that the learner has written connects to nothing. */
 export function lostMessages(scene: Scene): Found | undefined {
@@ -18,7 +19,7 @@ const linesWith = ({ sources }: Scene, name: string): Line[] =>
 
 function misspeltName(scene: Scene): Found | undefined {
   const delivered = new Set(scene.events('bus.deliver').map(({ process, message }) => `${process} ${message}`))
-  const produced = Map.groupBy(scene.events('bus.produce'), (one) => one.routing || one.channel)
+  const produced = groupBy(scene.events('bus.produce'), (one) => one.routing || one.channel)
   const read = namesRead(scene)
   for (const [name, messages] of produced) {
     if (read.includes(name) || messages.some(({ process, message }) => delivered.has(`${process} ${message}`))) continue

@@ -11,6 +11,8 @@ export function rejectionOf(scene: Scene, call: Call): Found | undefined {
   const observed = scene.observedFor(call)
   const rejection = ofKind(observed, 'unrouted', 'invalid', 'unfit').at(-1)
   if (!rejection || statusOf(call) < 400) return undefined
+  // A rejected request gets a 500 only if the project's handler of that error has failed, which is the cause then.
+  if (rejection.kind !== 'unfit' && statusOf(call) >= 500) return undefined
   if (rejection.kind === 'unrouted') return unrouted(scene, call, rejection)
   const { sources } = scene
   const fields = rejection.errors.flatMap((error) => declarations(scene, error.field))

@@ -3,6 +3,7 @@ import type { CheckResult, Finding } from '../../../contract/grade.ts'
 import type { Observation } from './observations.ts'
 import type { Replayed } from './replay.ts'
 import { placeText, type Line, type Sources } from './sources.ts'
+import { groupBy } from '../../../lib/group-by.ts'
 
 /** A finding. `mistake`: it is wrong whatever the lesson is about, and this identifies it. */
 export interface Found extends Finding {
@@ -31,7 +32,7 @@ export const isFor = ({ request, until }: Call, { seq, conn }: Origin): boolean 
 /** Makes a finding about some lines, in the order of their files, with the variables that they name. */
 export function found(text: string, lines: (Line | undefined)[], variables: Finding['variables'] = []): Found {
   const unique = new Map(lines.flatMap((line) => (line ? [[placeText(line), line]] : [])))
-  const files = Map.groupBy(unique.values(), ({ file }) => file)
+  const files = groupBy(unique.values(), ({ file }) => file)
   const code = [...files.values()].flatMap((same) => same.toSorted((a, b) => a.line - b.line))
   const names = new Set([...unique.values()].flatMap((line) => line.text.match(/(?<![.\w])[\p{L}_][\p{L}\w]*/gu) ?? []))
   const values = new Map(variables)

@@ -10,6 +10,8 @@ import styles from './Debugger.module.css'
 
 /** The most values of a log line that are listed. */
 const LISTED = 500
+/** A longer expression would leave its value no room in the row. */
+const LONGEST_NAME = 14
 
 interface Props {
   session: DebugSession
@@ -78,7 +80,17 @@ function Answer({ probe, answer, recording, step, onChoose }: AnswerProps) {
   if ('step' in probe) {
     if (values[0] === undefined)
       return hint('There is no value. An expression cannot wait for the network or for time to pass.')
-    return <ValueTree label="Value" values={[{ name: probe.expression, value: readValue(values[0].value) }]} />
+    return (
+      <ValueTree
+        label="Value"
+        values={[
+          {
+            name: probe.expression.length > LONGEST_NAME ? 'value' : probe.expression,
+            value: readValue(values[0].value),
+          },
+        ]}
+      />
+    )
   }
   return (
     <>

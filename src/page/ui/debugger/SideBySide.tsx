@@ -28,7 +28,10 @@ export function SideBySide(props: { timeline: Timeline; step: number; onChoose(s
     const { call, line, result } = recording.steps[one]!
     return (
       <button type="button" aria-current={one === step} onClick={() => onChoose(one)}>
-        <i>{line}</i> {result === undefined && lines[recording.calls[call]!.source]![line - 1]?.trim()}{' '}
+        <i>
+          {recording.calls[call]!.process}:{line}
+        </i>{' '}
+        {result === undefined && lines[recording.calls[call]!.source]![line - 1]?.trim()}{' '}
         <b>{effectOf(recording, one)}</b>
       </button>
     )

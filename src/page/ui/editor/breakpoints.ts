@@ -1,6 +1,7 @@
 import type { UiStore } from '../../stores/ui.ts'
 import { monaco } from './monaco.ts'
 import './breakpoints.css'
+import { statementFrom } from './statement-line.ts'
 
 const MARK: monaco.editor.IModelDecorationOptions = {
   lineNumberClassName: 'faultline-breakpoint',
@@ -32,8 +33,10 @@ export function showBreakpoints(
     const others = ui.getState().breakpoints.filter((one) => one.file !== file)
     ui.setState({ breakpoints: [...others, ...wanted.map((line) => ({ file, line }))] })
   }
-  const toggle = (line: number | undefined) => {
-    if (line !== undefined) store(lines().includes(line) ? lines().filter((one) => one !== line) : [...lines(), line])
+  const toggle = (clicked: number | undefined) => {
+    if (clicked === undefined) return
+    const line = lines().includes(clicked) ? clicked : statementFrom(editor.getModel()!.getLinesContent(), clicked)
+    store(lines().includes(line) ? lines().filter((one) => one !== line) : [...lines(), line])
   }
 
   editor.onMouseDown(({ target, event }) => {
