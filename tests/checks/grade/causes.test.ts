@@ -71,6 +71,18 @@ describe('the cause of a failed check', () => {
     expect(explained.logs).toEqual(plain.logs)
   })
 
+  it('[G43] is the exception of a failing handler of validation errors, not the validation', async () => {
+    const code = `from fastapi.exceptions import RequestValidationError
+@app.exception_handler(RequestValidationError)
+async def explain(request, error):
+    return list(error.errors)
+@app.get("/count")
+def counted(count: int): ...
+`
+    const { said } = await graded(code, ['/count?count=many'])
+    expect(said[0]![0]).toContain("orders/main.py:13: `TypeError: 'method' object is not iterable`")
+  })
+
   it('[G39] [G45] leaves the hint if the feature is missing, in the starter and after other edits', async () => {
     for (const code of ['', 'DISCOUNT = 5\n']) {
       const { said, results } = await graded(code, ['/prices/tea', '/orders'])
