@@ -72,6 +72,8 @@ test('the second tab on a lesson only reads, follows the first, and may take ove
   const second = await context.newPage()
   await openLesson(second)
   await expect(second.getByText('This lesson is open in another tab.')).toBeVisible()
+  // An unedited file opens at its task (U51).
+  await typeAtStart(second, '')
   await typeAtStart(page, '# from one')
   await expect(code(second)).toContainText('# from one')
 
