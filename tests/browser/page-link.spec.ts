@@ -28,7 +28,7 @@ async function makeRun(page: Page): Promise<void> {
 
 /** Returns the event's details without the button that only one's own run has. */
 const factsOf = async (page: Page): Promise<string> =>
-  (await details(page).innerText()).replace(/^Stop at the next .*\n/m, '')
+  (await details(page).innerText()).replace(/Stop at the next .*/, '')
 
 async function copyLink(page: Page): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
