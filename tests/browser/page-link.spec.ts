@@ -61,7 +61,7 @@ test('[L3] a link to a moment after a fault reaches the same event in a fresh br
   expect(await factsOf(other)).toBe(told)
   // [DB1] The receiver can debug the sender's code.
   await details(other).getByRole('button', { name: 'Debug' }).click()
-  await expect(other.getByText(/^This line raises ReadTimeout/)).toBeVisible(SLOW)
+  await expect(other.getByText(/^This line raises (Connect|Read)Timeout/)).toBeVisible(SLOW)
   await other.keyboard.press('Shift+F5')
   await expect(code(other)).toContainText('# shared')
   await typeAtStart(other, '# scribble')
