@@ -475,7 +475,7 @@ test('[SC6] [SC7] [SC62] a corrected check is regraded, and similar work is comp
 
   await button(owner, 'Compare the submissions').click()
   await button(owner, /^Read both/).click(SLOW)
-  await expect(dialog()).toContainText('no proof of copying')
+  await expect(dialog()).toContainText('not proof of copying')
   await expect(dialog().getByRole('figure')).toHaveText([/summary_of_first/, /summary_of_second/])
   await review(owner, 'similar')
   await button(dialog(), 'Close').click()
