@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LessonFiles } from '../../src/authoring/lesson-host.ts'
 import { rewriteMutantsAsDiffs } from '../../src/authoring/mutant-diffs.ts'
-import { parseVariants } from '../../src/course/lesson/load.ts'
+import { parseVariants } from '../../src/course/lesson/parse-variants.ts'
 import { FRONT, lessonFiles, only, OPTIONS, parse } from '../course/lesson/helpers.ts'
 
 const MAIN = 'orders/main.py'

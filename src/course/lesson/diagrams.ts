@@ -52,7 +52,7 @@ export function diagram(
     .replace(/url\(#/g, `url(#${own}`)
   // The diagram shrinks with the text so that it is seen whole. Only a very wide one scrolls.
   const least = Math.round(widthOf(svg) * SMALLEST)
-  return `<figure class="diagram" tabindex="0">${shown.replace('<svg ', `<svg role="img" aria-label="${escape(said)}" style="min-width:${least}px" `)}</figure>\n`
+  return `<figure class="diagram" tabindex="0">${shown.replace('<svg ', () => `<svg role="img" aria-label="${escape(said)}" style="min-width:${least}px" `)}</figure>\n`
 }
 
 /** Draws a diagram as written if that fits the column; otherwise with smaller gaps, or from top to bottom. */

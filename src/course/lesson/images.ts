@@ -1,6 +1,7 @@
 import type { Token } from 'markdown-it'
-import { bytesOf, type Files } from '../../contract/files.ts'
+import { bytesOf, type FileContent, type Files } from '../../contract/files.ts'
 import { listed, nearest } from '../../lab/problems.ts'
+import { toBase64 } from '../../lib/base64.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
 import type { ProseOptions } from './prose-options.ts'
 
@@ -18,7 +19,7 @@ export const imagesIn = (files: Files): Files =>
  */
 export function placeImage(
   image: Token,
-  { id, images, extras: { sizeOfImage } }: Pick<ProseOptions, 'id' | 'images' | 'extras'>,
+  { id, images, embedsImages, extras }: Pick<ProseOptions, 'id' | 'images' | 'embedsImages' | 'extras'>,
 ): { message: string; help: string } | null {
   const written = percentDecode(String(image.attrGet('src'))).replace(/^\.\//, '')
   if (image.content.trim() === '')
@@ -38,9 +39,9 @@ export function placeImage(
     }
   }
   try {
-    const { width, height } = sizeOfImage!(bytesOf(file))
+    const { width, height } = extras.sizeOfImage!(bytesOf(file))
     for (const [name, value] of Object.entries({
-      src: `lessons/${id}/${encodeURI(written)}`,
+      src: embedsImages ? dataUrlOf(written, file) : `lessons/${id}/${encodeURI(written)}`,
       width,
       height,
       loading: 'lazy',
@@ -53,4 +54,10 @@ export function placeImage(
       help: 'Save it as PNG, JPEG, WebP, GIF, AVIF or SVG.',
     }
   }
+}
+
+/** Such an address has no origin, so an SVG's scripts cannot reach the page even if it is opened in a tab of its own. */
+function dataUrlOf(path: string, file: FileContent): string {
+  const type = IMAGE.exec(path)![1]!.toLowerCase().replace('jpg', 'jpeg').replace('svg', 'svg+xml')
+  return `data:image/${type};base64,${typeof file === 'string' ? toBase64(bytesOf(file)) : file.base64}`
 }

@@ -11,13 +11,13 @@ import { BUILT_IN_LESSONS, lessonIn, readCourse, type Course, type CourseLesson 
 import { placeOnPath } from './core-path.ts'
 import { entriesIn, foldersIn, isFile, isFolder } from './lesson-folders.ts'
 import { extrasFor } from './extras.ts'
-import { drawIn, drawProblems, filesWith, variantsOf } from './draw-variants.ts'
 import { inCourseWith } from './guards.ts'
 import { lessonsOfPart } from './lesson-order.ts'
 import type { LessonTargets } from './links.ts'
 import { earlierMilestones } from './milestones.ts'
 import { readOpening } from './part-opening.ts'
-import { parseLesson, type ParseOptions } from './parse.ts'
+import { parseVariants } from './parse-variants.ts'
+import { readInto } from './read-file.ts'
 import { partSchema } from './schema.ts'
 import { movedCheckOf } from './split-lessons.ts'
 import { provideWorldKit } from './world-imports.ts'
@@ -99,17 +99,6 @@ function targetsOf({ lessons, available, isListed }: Course, id: string, isBuilt
     lessons: lessons.map((one) => one.id),
     library: { own: isBuiltIn ? [] : own, builtIn: isListed || isCopy ? builtIn : [] },
   }
-}
-
-/** [G20] Parses each variant of a lesson that draws values. Problems of all are those of the first that has any. */
-export function parseVariants(files: Files, options: ParseOptions): LoadedLesson {
-  const draw = drawIn(files)
-  if (draw === null) return parseLesson(files, options)
-  const variants = variantsOf(draw).map((drawn) => ({ ...parseLesson(filesWith(files, drawn), options), drawn }))
-  const wrong = drawProblems(files, draw)
-  const problems = wrong.length > 0 ? wrong : (variants.find((one) => one.problems.length > 0)?.problems ?? [])
-  const fatal = wrong.length > 0 ? wrong : (variants.find((one) => one.fatal.length > 0)?.fatal ?? [])
-  return { ...variants[0]!, problems, fatal, variants }
 }
 
 /** The outside world of a lesson (its world.ts, which exports `handlers`), or null if it has none. */
@@ -205,7 +194,7 @@ async function readModule(
 }
 
 /** The sandbox-templates/ of these folders. A later template replaces an earlier one of the same name. */
-async function readTemplates(roots: string[]): Promise<Record<string, Files>> {
+export async function readTemplates(roots: string[]): Promise<Record<string, Files>> {
   const templates: Record<string, Files> = {}
   for (const root of new Set(roots.map((one) => resolve(one, 'sandbox-templates')))) {
     if (!isFolder(root)) continue
@@ -227,20 +216,9 @@ export async function readFiles(folder: string, problems: SourceProblem[]): Prom
     for (const entry of entriesIn(join(folder, prefix))) {
       const path = prefix === '' ? entry.name : `${prefix}/${entry.name}`
       if (entry.isDirectory()) await walk(path)
-      else if (entry.isFile()) readInto(files, path, await readFile(join(folder, path)), problems)
+      else if (entry.isFile()) readInto(files, path, contentOf(await readFile(join(folder, path))), problems)
     }
   }
   await walk('')
   return files
-}
-
-/** Files that people read and write in a lesson. */
-const TEXT = /\.(py|md|ya?ml|toml|txt|json|ts|diff)$/
-
-function readInto(files: Files, path: string, bytes: Uint8Array, problems: SourceProblem[]): void {
-  const file = contentOf(bytes)
-  if (typeof file === 'string') files[path] = file.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
-  else if (TEXT.test(path))
-    problems.push({ file: path, line: 1, key: '', message: 'the file is not UTF-8 text', help: 'Save it as UTF-8.' })
-  else files[path] = file
 }

@@ -36,6 +36,8 @@ export interface ParseOptions extends LessonTargets {
   extras: Extras
   /** The milestones that the lesson continues, in their order. */
   continued?: readonly EarlierMilestone[]
+  /** Puts pictures into the text itself, because no site serves them. */
+  embedsImages?: boolean
 }
 
 const EMPTY: Frontmatter = {
@@ -56,7 +58,17 @@ const EMPTY: Frontmatter = {
  * `problems`, also with relative paths. A lesson with problems must not be run or shown.
  */
 export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
-  const { id, order, title: retitled, part, templates, extras, continued = [], ...lessonTargets } = options
+  const {
+    id,
+    order,
+    title: retitled,
+    part,
+    templates,
+    extras,
+    continued = [],
+    embedsImages,
+    ...lessonTargets
+  } = options
   const problems: SourceProblem[] = []
   const front = readFront(textOf(files, 'lesson.md') ?? '', 'lesson.md', problems)
   const data = front.data ?? { ...EMPTY, title: id }
@@ -91,6 +103,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     conditions,
     id,
     images,
+    embedsImages,
     extras,
     problems: inText,
   })

@@ -16,6 +16,8 @@ export interface ProseOptions {
   /** The lesson's id, and the images in its folder. */
   id: string
   images: Files
+  /** Puts the pictures into the HTML itself. */
+  embedsImages?: boolean | undefined
   extras: Extras
   problems: SourceProblem[]
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseVariants } from '../../../src/course/lesson/load.ts'
+import { parseVariants } from '../../../src/course/lesson/parse-variants.ts'
 import { variantsOf } from '../../../src/course/lesson/draw-variants.ts'
 import { variantOf } from '../../../src/contract/drawn-values.ts'
 import { chosenVariant, linkedVariant } from '../../../src/page/app/chosen-variant.ts'

@@ -1,0 +1,46 @@
+import { bytesOf, sizeOf, type FileContent } from '../../../contract/files.ts'
+import type { SourceProblem } from '../../../contract/lab.ts'
+import { LESSON_LIMITS, type LessonFolder } from '../../../contract/lesson-folder.ts'
+import { imagesIn } from '../images.ts'
+
+const bytesIn = (file: FileContent): number => (typeof file === 'string' ? bytesOf(file).length : sizeOf(file))
+
+const inUnits = (bytes: number): string =>
+  bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${Math.ceil(bytes / 1e5) / 10} MB`
+
+/** A part of a path that means the same on every system, and that stays inside the folder. */
+const NAME = /^(?!\.+$|__proto__$)[^\p{Cc}\\/:*?"<>|]{1,120}$/u
+
+const problem = (file: string, message: string, help: string): SourceProblem => ({
+  file,
+  line: 1,
+  key: '',
+  message,
+  help,
+})
+
+/** [AU1] Where a folder exceeds the limits. This is quick for a folder of any size. */
+export function beyondLimits({ files, withheld }: LessonFolder): SourceProblem[] {
+  const all = [...Object.entries(files), ...Object.entries(withheld)]
+  if (all.length > LESSON_LIMITS.files) {
+    const message = `the lesson has ${all.length} files, and may have ${LESSON_LIMITS.files}`
+    return [problem('lesson.md', message, 'Leave out what it does not need, such as .venv/ or node_modules/.')]
+  }
+  const pictures = imagesIn(files)
+  const sizes = all.map(([path, file]) => ({ path, bytes: bytesIn(file) }))
+  const found = sizes.flatMap(({ path, bytes }) => {
+    if (!path.split('/').every((name) => NAME.test(name)))
+      return problem(path, 'a file cannot have this name on every system', 'Use letters, digits, dots and hyphens.')
+    const over = (what: string, most: number, help: string): SourceProblem[] =>
+      bytes > most ? [problem(path, `${what} has ${inUnits(bytes)}, and may have ${inUnits(most)}`, help)] : []
+    if (path === 'lesson.md') return over('the text', LESSON_LIMITS.text, 'Split the lesson in two.')
+    return Object.hasOwn(pictures, path)
+      ? over('the picture', LESSON_LIMITS.picture, 'Crop it, or save it as WebP.')
+      : []
+  })
+  const total = sizes.reduce((sum, { bytes }) => sum + bytes, 0)
+  if (total <= LESSON_LIMITS.bytes) return found
+  const largest = sizes.reduce((a, b) => (b.bytes > a.bytes ? b : a))
+  const message = `the lesson has ${inUnits(total)}, and may have ${inUnits(LESSON_LIMITS.bytes)}`
+  return [...found, problem(largest.path, message, `This is its largest file, with ${inUnits(largest.bytes)}.`)]
+}

@@ -1,0 +1,118 @@
+import { isSame, textOf, type Files } from '../../../contract/files.ts'
+import type { SourceProblem } from '../../../contract/lab.ts'
+import type { LessonFolder } from '../../../contract/lesson-folder.ts'
+import type { Lesson, LoadedLesson } from '../../../contract/lesson.ts'
+import { extrasFor } from '../extras.ts'
+import { followMilestones } from '../follow-milestones.ts'
+import { readFront } from '../frontmatter.ts'
+import { inCourseWith } from '../guards.ts'
+import type { LessonTargets } from '../links.ts'
+import { parseVariants } from '../parse-variants.ts'
+import { readInto } from '../read-file.ts'
+import { beyondLimits } from './limits.ts'
+import { unsafeMarkupIn } from './markup.ts'
+
+/** What a lesson that is not on disk can refer to. */
+export interface Surroundings extends LessonTargets {
+  templates: Record<string, Files>
+  part: Lesson['part']
+  /** The world.ts of each lesson of the course that has one, by the lesson's id. These are trusted. */
+  worlds: Record<string, string>
+  /**
+   * Returns the files of a lesson of the course, for a milestone that continues it. Without this, milestones and
+   * sittings are refused: they cannot stand alone.
+   */
+  filesOf?: ((id: string) => Promise<Files | undefined>) | undefined
+}
+
+export interface UntrustedLesson extends LoadedLesson {
+  /** The lesson of the course that has the same world.ts, and whose handlers therefore serve this one. */
+  worldOf?: string
+}
+
+const WORLD = 'world.ts'
+
+/** Returns the files as a lesson reads them. */
+export function asRead(files: Files, problems: SourceProblem[] = []): Files {
+  const read: Files = {}
+  for (const path of Object.keys(files).sort()) readInto(read, path, files[path]!, problems)
+  return read
+}
+
+/**
+ * [AU1] [AU2] [AU3] Reads a lesson that anybody may have written, with the parser of every other lesson, and runs none
+ * of its code. Its pictures are part of its text, and its starter earns no points. A lesson with `problems` must not be
+ * shown to a learner, but its `prose` is always safe to show.
+ */
+export async function readUntrusted(folder: LessonFolder, around: Surroundings): Promise<UntrustedLesson> {
+  const { filesOf, worlds, ...options } = around
+  const tooLarge = beyondLimits(folder)
+  const refused = [...tooLarge]
+  const files = tooLarge.length > 0 ? {} : asRead(folder.files, refused)
+  const find = async (place: string) => {
+    const theirs = await filesOf?.(place)
+    return theirs && { place, files: asRead(theirs) }
+  }
+  if (!filesOf) refused.push(...notAlone(files))
+  const continued = filesOf ? await followMilestones({ id: folder.id, place: folder.id, files }, find, refused) : []
+  const extras = await extrasFor(textOf(files, 'lesson.md') ?? '')
+  const parsed = parseVariants(files, { ...options, id: folder.id, order: 0, continued, extras, embedsImages: true })
+  const worldOf = Object.keys(worlds).find((id) => isSame(worlds[id], files[WORLD]))
+  if (Object.hasOwn(files, WORLD) && worldOf === undefined) refused.push(OWN_WORLD)
+
+  const unsafe = (parsed.variants ?? [parsed]).flatMap(({ lesson }) => unsafeIn(lesson, textOf(files, 'lesson.md')))
+  refused.push(...unsafe.slice(0, 1))
+  const whole = (one: LoadedLesson): LoadedLesson =>
+    inCourseWith(true, {
+      ...one,
+      lesson: unsafe.length > 0 ? { ...one.lesson, prose: [] } : one.lesson,
+      problems: tooLarge.length > 0 ? tooLarge : [...refused, ...one.problems],
+      fatal: tooLarge.length > 0 ? tooLarge : [...refused, ...one.fatal],
+    })
+  return {
+    ...whole(parsed),
+    ...(parsed.variants && { variants: parsed.variants.map(whole) }),
+    ...(worldOf !== undefined && { worldOf }),
+  }
+}
+
+const OWN_WORLD: SourceProblem = {
+  file: WORLD,
+  line: 1,
+  key: '',
+  message: 'world.ts would run outside the sandbox, so it can only be an unchanged copy from a lesson of this course',
+  help: 'Write the other side as a Python service in start/, or build a site from the folder with `faultline build`.',
+}
+
+function notAlone(files: Files): SourceProblem[] {
+  const { data, lineOf } = readFront(textOf(files, 'lesson.md') ?? '', 'lesson.md', [])
+  const reasons = {
+    sitting: 'a drill or an exam',
+    project: 'a milestone of a project',
+    continues: 'a milestone of a project',
+    splitFrom: 'the second half of another lesson',
+  } as const
+  return (Object.keys(reasons) as (keyof typeof reasons)[])
+    .filter((key) => data?.[key])
+    .map((key) => ({
+      file: 'lesson.md',
+      line: lineOf(key),
+      key,
+      message: `${reasons[key]} needs its course, so it cannot be shared or published on its own`,
+      help: `Remove \`${key}\`, or download the folder and add it to a course.`,
+    }))
+}
+
+function unsafeIn({ prose }: Lesson, source = ''): SourceProblem[] {
+  return prose.flatMap(({ title, html }) => {
+    const tag = unsafeMarkupIn(html)
+    if (tag === null) return []
+    return {
+      file: 'lesson.md',
+      line: Math.max(1, source.split('\n').indexOf(`## ${title}`) + 1),
+      key: '',
+      message: `the section “${title}” would put markup into the page that a lesson cannot have: ${tag}`,
+      help: 'Look for a diagram with styles or links of its own, and remove those.',
+    }
+  })
+}

@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest'
+import { newLessonFiles } from '../../../src/cli/new/skeleton.ts'
+import { textOf, type Files } from '../../../src/contract/files.ts'
+import { loadLessons, readFiles, readTemplates } from '../../../src/course/lesson/load.ts'
+import { unsafeMarkupIn } from '../../../src/course/lesson/untrusted/markup.ts'
+import { readUntrusted, type Surroundings } from '../../../src/course/lesson/untrusted/read-folder.ts'
+import { ROOT } from '../../../src/node/system/paths.ts'
+
+const WORLD = 'export const handlers = []\n'
+const around: Surroundings = {
+  templates: await readTemplates([ROOT]),
+  part: { id: '01-own', title: 'Own', order: 1 },
+  lessons: [],
+  worlds: { '02-part/03-bank': WORLD },
+}
+const FILES = newLessonFiles('Hello')
+const read = (files: Files) =>
+  readUntrusted({ id: '01-own/01-hello', files: { ...FILES, ...files }, withheld: {} }, around)
+const withText = (text: string, files: Files = {}) =>
+  read({ 'lesson.md': `${FILES['lesson.md']}\n${text}\n`, ...files })
+const htmlOf = ({ lesson }: Awaited<ReturnType<typeof read>>) => lesson.prose.map(({ html }) => html).join('')
+
+describe('[AU1] limits', () => {
+  it.each<[Files, string, string]>([
+    [Object.fromEntries(Array.from({ length: 500 }, (_, i) => [`start/${i}.py`, ''])), 'lesson.md', '506 files'],
+    [{ 'lesson.md': 'x'.repeat(100_001) }, 'lesson.md', 'has 101 kB, and may have 100 kB'],
+    [{ 'images/a.png': { base64: 'AAAA'.repeat(400_000) } }, 'images/a.png', 'has 1.2 MB, and may have 1 MB'],
+    [{ 'start/data.csv': 'x'.repeat(5_000_000) }, 'start/data.csv', 'may have 5 MB'],
+    [{ '../../escape.py': '' }, '../../escape.py', 'cannot have this name'],
+    [{ '/etc/passwd': '' }, '/etc/passwd', 'cannot have this name'],
+    [{ 'start\\..\\..\\x.py': '' }, 'start\\..\\..\\x.py', 'cannot have this name'],
+  ])('refuses a folder beyond them, and says only that (%#)', async (files, file, message) => {
+    expect((await read(files)).problems).toMatchObject([{ file, message: expect.stringContaining(message) }])
+  })
+
+  it('reads files that Windows saved as it reads any other', async () => {
+    const windows = Object.entries(FILES).map(([path, text]) => [path, `\uFEFF${text.replaceAll('\n', '\r\n')}`])
+    expect(JSON.stringify(await read(Object.fromEntries(windows)))).toBe(JSON.stringify(await read({})))
+  })
+})
+
+describe('[AU2] the text', () => {
+  it.each([
+    '<script>alert(1)</script>',
+    '<img src=x onerror=alert(1)>',
+    '[a](javascript:alert(1))',
+    '[a](https://example.com/"onclick="alert(1))',
+    '```python "><script>alert(1)</script>\npass\n```',
+    '::: tip <img src=x onerror=alert(1)>\ntext\n:::',
+    '```mermaid\nflowchart LR\n  a["<img src=x onerror=alert(1)>"] --> b\n```',
+    '```mermaid\nflowchart LR\n  a --> b\n  style a fill:red" onload="alert(1)\n```',
+    '```mermaid\nflowchart LR\n  a --> b\n  style a fill:url(https://example.com/a)\n```',
+    '```mermaid\nsequenceDiagram\n  accTitle: $\' "><script>alert(1)</script>\n  a->>b: </text><script>alert(1)</script>\n```',
+  ])('cannot run or fetch anything: %s', async (text) => {
+    expect(htmlOf(await withText(text))).not.toMatch(/<script|<[^>]*\son\w+="|<img|href="javascript|url\(http/)
+  })
+
+  it('holds its pictures itself', async () => {
+    const svg = '<svg xmlns="http://www.w3.org/2000/svg" width="8" height="4"><script>alert(1)</script></svg>'
+    const loaded = await withText('![A map](images/map.svg)', { 'images/map.svg': svg })
+    expect(loaded.problems).toEqual([])
+    expect(htmlOf(loaded)).toContain(`<img src="data:image/svg+xml;base64,${btoa(svg)}" alt="A map" width="8"`)
+  })
+
+  it.each([
+    '<iframe>',
+    '<style>',
+    '<p onclick="a()">',
+    "<p class='a'>",
+    '<a href="javascript:a()">',
+    '<a HREF="&#106;avascript:a()">',
+    '<img src="https://example.com/a.png">',
+    '<p style="position:fixed">',
+    '<rect fill="url(https://example.com)">',
+    '<button formaction="/a">',
+    '<!-- a -->',
+    '<p title="a',
+  ])('finds %s', (tag) => {
+    expect(unsafeMarkupIn(`<p title="<b>">a</p>${tag}`)).toBe(tag)
+  })
+})
+
+describe('[AU3] code', () => {
+  it('refuses a world.ts of its own, with the reason', async () => {
+    const { fatal, worldOf } = await read({ 'world.ts': `${WORLD}process.exit(1)\n` })
+    expect(worldOf).toBeUndefined()
+    expect(fatal).toMatchObject([{ file: 'world.ts', message: expect.stringContaining('outside the sandbox') }])
+  })
+
+  it("uses the course's own copy of an unchanged world.ts", async () => {
+    expect(await read({ 'world.ts': WORLD })).toMatchObject({ problems: [], worldOf: '02-part/03-bank' })
+  })
+
+  it('refuses a milestone that is on its own', async () => {
+    const { fatal } = await read({ 'lesson.md': FILES['lesson.md']!.replace('minutes:', 'project: true\nminutes:') })
+    expect(fatal).toMatchObject([{ file: 'lesson.md', line: 6, key: 'project' }])
+  })
+})
+
+it('[AU2] reads each of our lessons as it is read from disk', { timeout: 240_000 }, async () => {
+  const all = await loadLessons(ROOT)
+  const sources = new Map(
+    await Promise.all(all.map(async ({ lesson, folder }) => [lesson.id, await readFiles(folder, [])] as const)),
+  )
+  const worlds = [...sources].flatMap(([id, files]) => (files['world.ts'] ? [[id, textOf(files, 'world.ts')]] : []))
+  const course = { lessons: [...sources.keys()], worlds: Object.fromEntries(worlds) }
+  for (const { lesson, mutants } of all) {
+    const folder = { id: lesson.id, files: sources.get(lesson.id)!, withheld: {} }
+    const again = await readUntrusted(folder, { ...around, ...course, filesOf: async (id) => sources.get(id) })
+    expect(again.problems, lesson.id).toEqual([])
+    const { start, solution, checks, steps } = lesson
+    expect(again, lesson.id).toMatchObject({ mutants, lesson: { start, solution, checks, ...(steps && { steps }) } })
+  }
+})
