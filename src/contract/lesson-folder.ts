@@ -21,3 +21,16 @@ export const lessonFolderSchema: z.ZodMiniType<LessonFolder> = z.object({
   files: filesSchema,
   withheld: filesSchema,
 })
+
+/** The edition in a school's class from which a draft comes, or as which it was last published. 0 is the course's own. */
+export interface Published {
+  classId: string
+  lesson: string
+  edition: number
+}
+
+export const publishedSchema: z.ZodMiniType<Published> = z.object({
+  classId: z.string(),
+  lesson: z.string(),
+  edition: z.int(),
+})

@@ -7,3 +7,6 @@ export const classAddress = (classId: string, tab: string): string => `/school/t
 /** The page that replays a learner's work. */
 export const replayAddress = (classId: string, user: string, lesson: string, work: string): string =>
   `/school/teach/${classId}/replay/${user}/${lesson}/${work}`
+
+/** Opens a lesson in the editor, as a class has it now. */
+export const correctionAddress = (classId: string, lesson: string): string => `/write/school/${classId}/${lesson}`

@@ -16,7 +16,7 @@ import { StepTimes } from './StepTimes.tsx'
 
 /** One lesson in the whole class. */
 export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; onChange(): void; onClose(): void }) {
-  const { path, overview, show } = useClass()
+  const { id: classId, path, isInstructor, overview, show } = useClass()
   const download = useDownload()
   const card = useAppStores().cards.find(({ id }) => id === lesson)
   const summary = overview.lessons.find((one) => one.lesson === lesson)
@@ -49,7 +49,7 @@ export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; on
         {isRetired ? (
           <p>This lesson has left the course. Its grades stay, but its work can no longer be regraded or compared.</p>
         ) : (
-          <Regrading summary={summary} onChange={onChange} />
+          <Regrading classId={classId} isInstructor={isInstructor} summary={summary} onChange={onChange} />
         )}
         {!isRetired && card !== undefined && !card.isSitting && (
           <>

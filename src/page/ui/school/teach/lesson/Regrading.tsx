@@ -6,18 +6,23 @@ import { Form, Problem } from '../../parts.tsx'
 import { useAction, useResource, useSchool } from '../../use-school.ts'
 import { Loading, ReasonField, Stale, Topic, Warning } from '../controls.tsx'
 import common from '../teach.module.css'
-import { useClass } from '../use-class.ts'
 import { useRefresh } from '../use-refresh.ts'
 import { rounded } from '../words.ts'
 import styles from './lesson.module.css'
 
 const POLL_MS = 1500
 
+interface RegradingProps {
+  classId: string
+  isInstructor: boolean
+  summary: Pick<LessonSummary, 'lesson' | 'outdated'>
+  onChange?(): void
+}
+
 /** [SC7] Starts a regrade, follows it, and applies or discards it. */
-export function Regrading({ summary, onChange }: { summary: LessonSummary; onChange(): void }) {
+export function Regrading({ classId, isInstructor, summary, onChange }: RegradingProps) {
   const school = useSchool()
-  const { path: ofClass, isInstructor } = useClass()
-  const path = `${ofClass}/regrades/${summary.lesson}`
+  const path = `/api/classes/${classId}/regrades/${summary.lesson}`
   const loaded = useResource<Regrade | null>(path)
   const { data: regrade, problem } = loaded
   const [outcome, setOutcome] = useState('')
@@ -30,7 +35,7 @@ export function Regrading({ summary, onChange }: { summary: LessonSummary; onCha
     await request.finally(loaded.reload)
     lasting.current?.focus()
     setOutcome(result)
-    onChange()
+    onChange?.()
   }
   const apply = ({ id, changes }: Regrade, reason: string | undefined) =>
     act(
@@ -77,7 +82,7 @@ export function Regrading({ summary, onChange }: { summary: LessonSummary; onCha
   )
 }
 
-const introduction = ({ outdated }: LessonSummary): string =>
+const introduction = ({ outdated }: RegradingProps['summary']): string =>
   `${outdated > 0 ? `The checks have changed since ${plural(outdated, 'grade')} ${outdated === 1 ? 'was' : 'were'} given. ` : ''}` +
   'A regrade runs today’s checks on every submission. Times and attempts stay, and no grade changes until the result is applied.'
 

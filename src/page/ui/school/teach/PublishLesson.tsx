@@ -1,0 +1,94 @@
+import { useState } from 'react'
+import { Link } from 'wouter'
+import type { LessonFolder, Published } from '../../../../contract/lesson-folder.ts'
+import type { ClassLessons, Upload } from '../../../../contract/school-lessons.ts'
+import { SchoolError } from '../../../stores/school/client.ts'
+import { Button } from '../../design/index.ts'
+import { Form } from '../parts.tsx'
+import { useAccount, usePresentClass, useResource, useSchool } from '../use-school.ts'
+import { Loading, Select } from './controls.tsx'
+import { Conflict } from './lessons/Conflict.tsx'
+import { Publishing } from './lessons/Publishing.tsx'
+import styles from './teach.module.css'
+
+interface PublishProps {
+  folder: LessonFolder
+  published: Published | undefined
+  onPublished(published: Published): void
+}
+
+/** [SC101] Takes a lesson from the editor to a class. */
+export default function PublishLesson(props: PublishProps) {
+  const [account, present] = [useAccount(), usePresentClass()]
+  const taught = account?.classes.filter(({ role }) => role === 'instructor') ?? []
+  const [chosen, setChosen] = useState(props.published?.classId ?? present?.id)
+  const inClass = taught.find(({ id }) => id === chosen) ?? taught[0]
+  if (account === null)
+    return (
+      <p>
+        <Link href="/school">Sign in</Link> as an instructor to give this lesson to a class. Each account has its own
+        drafts, so download the folder first, and open it again afterwards.
+      </p>
+    )
+  if (inClass === undefined)
+    return account.isOwner ? (
+      <p>
+        The school has no class yet. <Link href="/school">Create one</Link>, and come back.
+      </p>
+    ) : (
+      <p>Only the instructors of a class can publish its lessons. Download the folder, and send it to one of them.</p>
+    )
+  return (
+    <div className={styles.stack}>
+      {taught.length > 1 && (
+        <Select label="Class" value={inClass.id} onChange={({ target }) => setChosen(target.value)}>
+          {taught.map(({ id, name }) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+        </Select>
+      )}
+      <ToClass key={inClass.id} {...props} classId={inClass.id} name={inClass.name} />
+    </div>
+  )
+}
+
+function ToClass({ folder, published, onPublished, classId, name }: PublishProps & { classId: string; name: string }) {
+  const school = useSchool()
+  const path = `/api/classes/${classId}`
+  const { data: list, problem, reload } = useResource<ClassLessons>(`${path}/lessons`)
+  const [upload, setUpload] = useState<Upload>()
+  if (list === undefined) return <Loading what="the class’s lessons" problem={problem} />
+  if (upload !== undefined)
+    return (
+      <Publishing
+        classId={classId}
+        upload={upload}
+        onPublished={(edition) => onPublished({ classId, lesson: folder.id, edition })}
+        onDiscarded={() => (setUpload(undefined), reload())}
+      />
+    )
+  const current = list.lessons.find(({ id }) => id === folder.id)
+  const basedOn = published?.classId === classId && published.lesson === folder.id ? published.edition : null
+  const send = (base: number | null) =>
+    school.request<Upload>('POST', `${path}/uploads`, { folder, basedOn: base }).then(setUpload, (error: unknown) => {
+      if (!(error instanceof SchoolError) || error.status !== 409) throw error
+      reload()
+    })
+  if (current !== undefined && current.edition !== basedOn)
+    return <Conflict classId={classId} current={current} isNew={basedOn === null} onReplace={send} />
+  const earlier = list.uploads.find(({ lesson, state }) => lesson === folder.id && state !== 'failed')
+  return (
+    <>
+      <p>
+        {current ? `This corrects “${current.title}” for ${name}.` : `This is a new lesson for ${name}.`} The school
+        proves it first, and shows what it does to grades. Learners see nothing until you confirm.
+      </p>
+      <div className={styles.row}>
+        <Form button="Prove it in the school" isPrimary onSubmit={() => send(current ? basedOn : null)} />
+        {earlier && <Button onPress={() => setUpload(earlier)}>Continue with the earlier upload</Button>}
+      </div>
+    </>
+  )
+}

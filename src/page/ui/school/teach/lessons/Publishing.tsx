@@ -1,0 +1,109 @@
+import { useState } from 'react'
+import { Link } from 'wouter'
+import type { ClassLessons, LessonChange, Publication, Upload } from '../../../../../contract/school-lessons.ts'
+import { SchoolError } from '../../../../stores/school/client.ts'
+import { Button } from '../../../design/index.ts'
+import { Field, Form, Problem } from '../../parts.tsx'
+import { useAction, useResource, useSchool } from '../../use-school.ts'
+import { classAddress } from '../addresses.ts'
+import { Loading, Stale } from '../controls.tsx'
+import common from '../teach.module.css'
+import { useRefresh } from '../use-refresh.ts'
+import { ChangePreview } from './ChangePreview.tsx'
+import { Conflict } from './Conflict.tsx'
+import { Outcome } from './Outcome.tsx'
+import { PlaceField, placeIn } from './PlaceField.tsx'
+import { Proof } from './Proof.tsx'
+
+const POLL_MS = 1000
+
+interface PublishingProps {
+  classId: string
+  upload: Upload
+  onPublished(edition: number): void
+  onDiscarded(): void
+}
+
+/** [SC101] [SC102] Follows an upload through its proof and its preview to the regrade. */
+export function Publishing({ classId, upload: first, onPublished, onDiscarded }: PublishingProps) {
+  const school = useSchool()
+  const path = `/api/classes/${classId}/uploads/${first.id}`
+  const loaded = useResource<Upload>(path)
+  const { data: upload = first, problem } = loaded
+  const [done, setDone] = useState<Publication>()
+  const discarding = useAction()
+  useRefresh(loaded, upload.state === 'waiting' || upload.state === 'proving' ? POLL_MS : null)
+  if (done !== undefined) {
+    const open = () => {
+      school.chooseClass(classId)
+      school.restartAt(`/lesson/${upload.lesson}`)
+    }
+    return (
+      <>
+        <Outcome classId={classId} lesson={upload.lesson} outdated={done.outdated}>
+          Edition {done.edition} is published, and the class has it now.
+        </Outcome>
+        <div className={common.row}>
+          <Button onPress={open}>Open the lesson</Button>
+          <Link className={common.aside} href={classAddress(classId, 'dates')}>
+            Set its dates
+          </Link>
+        </div>
+      </>
+    )
+  }
+  const published = (publication: Publication) => {
+    setDone(publication)
+    onPublished(publication.edition)
+  }
+  return (
+    <>
+      <Stale problem={problem} />
+      <Proof upload={upload} />
+      {upload.state === 'proved' && <Confirmation classId={classId} upload={upload} onPublished={published} />}
+      <div className={common.row}>
+        <Button size="sm" onPress={() => discarding.run(() => school.request('DELETE', path).then(onDiscarded))}>
+          Discard the upload
+        </Button>
+        <Problem text={discarding.problem} />
+      </div>
+    </>
+  )
+}
+
+function Confirmation(props: { classId: string; upload: Upload; onPublished(publication: Publication): void }) {
+  const { classId, upload, onPublished } = props
+  const school = useSchool()
+  const path = `/api/classes/${classId}/uploads/${upload.id}`
+  const list = useResource<ClassLessons>(`/api/classes/${classId}/lessons`)
+  const change = useResource<LessonChange>(`${path}/change`)
+  const [basedOn, setBasedOn] = useState(upload.basedOn)
+  if (list.data === undefined || change.data === undefined)
+    return <Loading what="what changes" problem={list.problem || change.problem} />
+  const current = list.data.lessons.find(({ id }) => id === upload.lesson)
+  if (current !== undefined && current.edition !== basedOn)
+    return (
+      <Conflict
+        classId={classId}
+        current={current}
+        isNew={basedOn === null}
+        onReplace={async (edition) => setBasedOn(edition)}
+      />
+    )
+  const publish = (values: Record<string, string>) =>
+    school
+      .request<Publication>('POST', `${path}/publication`, { basedOn, note: values['note'], place: placeIn(values) })
+      .then(onPublished, (error: unknown) => {
+        if (error instanceof SchoolError && error.status === 409) for (const { reload } of [list, change]) reload()
+        throw error
+      })
+  return (
+    <>
+      <ChangePreview change={change.data} />
+      <Form button="Publish to the class" isPrimary onSubmit={publish}>
+        {current === undefined && <PlaceField list={list.data} />}
+        <Field label="Note, for the history" name="note" maxLength={500} autoComplete="off" />
+      </Form>
+    </>
+  )
+}
