@@ -10,7 +10,7 @@ import { finishSite, sizeOfFolder } from '../src/publish/site/finish-site.ts'
 import { isolatedPage } from '../src/publish/site/isolated-page.ts'
 import { exclusively } from './mutex.ts'
 import { isPackedOfEditor } from '../src/publish/site/pack-editor.ts'
-import { encodeXz } from '../src/publish/site/xz.ts'
+import { encodeXz, tryXz, type XzSource } from '../src/publish/site/xz.ts'
 import { ANY_COURSE_PAGE, CACHE, DIST, EDITOR, IMAGE, ROOT } from '../src/node/system/paths.ts'
 import { orExplain, setup } from './setup.ts'
 import { runStep, type Step } from './steps.ts'
@@ -61,6 +61,9 @@ async function bundlePage(config: InlineConfig): Promise<void> {
   }
 }
 
+/** Takes a tenth of the time that the best level does. */
+const quickXz: XzSource = (job) => tryXz(job, 1)
+
 function pageStep(): Step {
   return {
     name: 'Page',
@@ -86,7 +89,11 @@ function pageStep(): Step {
         isolatedPage(fs.readFileSync(path.join(next, 'index.html'), 'utf8')),
       )
       await addHost(path.join(next, 'host'))
-      await finishSite(next, { image: IMAGE, editor: EDITOR, target: 'local', variants: ['gz'] }, progress)
+      await finishSite(
+        next,
+        { image: IMAGE, editor: EDITOR, target: 'local', variants: ['gz'], xzOf: quickXz },
+        progress,
+      )
       replaceFolder(next, DIST)
       progress.note(`${megabytes(sizeOfFolder(DIST))} in dist`)
     },

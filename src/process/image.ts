@@ -23,8 +23,6 @@ export interface ImageManifest {
 
 export interface ImageFile extends SiteFile {
   name?: string
-  /** Set if a site has this extension of the snapshot as differences from it (page-differences.ts). */
-  asDifferences?: boolean
 }
 
 /** `parts`: the names of the files and of the snapshot, in order. */

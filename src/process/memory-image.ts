@@ -76,6 +76,22 @@ export function overlaid(image: MemoryImage, over: MemoryImage): MemoryImage {
   return { ...image, size: over.size, runs: [...left, ...over.runs].sort((a, b) => a.begin - b.begin) }
 }
 
+/**
+ * Replaces the bytes of `runs` by their differences (XOR) from `base` at the same addresses, in place. Applying the
+ * function twice restores them.
+ */
+export function swapDifferences(runs: readonly Run[], base: MemoryImage): void {
+  for (const run of runs) {
+    for (const under of base.runs) {
+      const [begin, end] = [Math.max(run.begin, under.begin), Math.min(run.end, under.end)]
+      if (begin >= end) continue
+      const words = wordsOf(run.bytes.subarray(begin - run.begin, end - run.begin))
+      const others = wordsOf(under.bytes.subarray(begin - under.begin, end - under.begin))
+      for (let i = 0; i < words.length; i++) words[i]! ^= others[i]!
+    }
+  }
+}
+
 /** The length of the first part of a packed snapshot. It is enough to tell where the pages start. */
 export const MEASURE = 4 * WORDS
 export function lengthBeforePages(packed: Uint8Array): number {

@@ -1,17 +1,31 @@
 import type { Instance } from './instance.ts'
-import { changedPages, overlaid, packImage, readSnapshot, writeMemory, type MemoryImage } from './memory-image.ts'
+import {
+  changedPages,
+  overlaid,
+  packImage,
+  readSnapshot,
+  swapDifferences,
+  writeMemory,
+  type MemoryImage,
+} from './memory-image.ts'
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
 import { DATABASE } from './preloaded.ts'
 
 /**
  * A larger initial memory for programs (preloaded.ts), stored as pages that replace some of the first one. It is the
- * memory of a pooled interpreter after it has imported more modules. The header contains the number of JavaScript
- * values to which it refers, and the fingerprint of the memory on which it is based.
+ * memory of a pooled interpreter after it has imported more modules.
+ *
+ * Most of these pages differ from those that they replace only in a few reference counts. So the file has their
+ * differences, which compress better.
  */
 export interface SnapshotExtension {
   image: MemoryImage
+  /** The number of JavaScript values to which it refers. */
   references: number
 }
+
+/** The words of the header. `BASE`: the fingerprint of the memory on which the extension is based. */
+const [REFERENCES, BASE, IS_RESTORED] = [0, 1, 2]
 
 /**
  * Imports the modules in an interpreter and returns the pages that differ from `first`. `base`: the fingerprint of an
@@ -27,7 +41,8 @@ export function makeExtension(
   if (modules === DATABASE) leaveRoom(instance)
   const heap = instance.module.HEAPU8
   const runs = changedPages(first, heap).map(([begin, bytes]) => ({ begin, end: begin + bytes.length, bytes }))
-  const head = new Uint8Array(new Uint32Array([proxyTableLength(instance.module), base]).buffer)
+  swapDifferences(runs, first)
+  const head = new Uint8Array(new Uint32Array([proxyTableLength(instance.module), base, 0]).buffer)
   return packImage({ size: heap.length, tablePlaces: first.tablePlaces, head, runs })
 }
 
@@ -40,13 +55,17 @@ function leaveRoom({ module }: Instance): void {
   if (end + ROOM > module.HEAPU8.length) module.growMemory(Math.ceil((end + ROOM) / 2 ** 20) * 2 ** 20)
 }
 
-/** Returns null if the extension is based on another memory, from another engine or snapshot. */
+/**
+ * Returns null if the extension is based on another memory, from another engine or snapshot. The first reader restores
+ * the pages in `packed` itself, because a copy would take as much memory again.
+ */
 export function readExtension(packed: Uint8Array, base: number, first: MemoryImage): SnapshotExtension | null {
   const over = readSnapshot(packed)
-  const [references = 0, madeOver] = new Uint32Array(over.head.slice().buffer)
-  return madeOver === base && over.tablePlaces === first.tablePlaces
-    ? { image: overlaid(first, over), references }
-    : null
+  const head = new Uint32Array(over.head.buffer, over.head.byteOffset, over.head.length >> 2)
+  if (head[BASE] !== base || over.tablePlaces !== first.tablePlaces) return null
+  if (head[IS_RESTORED] === 0) swapDifferences(over.runs, first)
+  head[IS_RESTORED] = 1
+  return { image: overlaid(first, over), references: head[REFERENCES]! }
 }
 
 export function applyExtension({ module }: Instance, { image, references }: SnapshotExtension): void {

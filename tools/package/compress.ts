@@ -55,9 +55,7 @@ function addArchive(
   })
   writeAtomic(path.join(folder, archive), compress(Buffer.concat(added), level))
   for (const top of tops) fs.rmSync(path.join(folder, top), { recursive: true })
-  // These are restored from other files, so they come last.
-  const isDerived = ({ form }: PackedFile): number => Number(form?.kind === 'differences')
-  return files.sort((a, b) => isDerived(a) - isDerived(b))
+  return files
 }
 
 /** Finds repetitions across files, up to 128 MiB apart. A decoder takes no larger window by default. */

@@ -8,9 +8,7 @@ import { packImage } from '../../src/publish/site/pack-image.ts'
 import { SOURCES } from '../../src/publish/site/split-sources.ts'
 import { encodeXz, xzName, type XzJob, type XzSource } from '../../src/publish/site/xz.ts'
 import { listFiles, sha256, sha256File, writeAtomic } from '../../src/node/system/files.ts'
-import { DATABASE_FILE, MORE_FILE, optionalPath, type ImageManifest } from '../../src/process/image.ts'
-import { swapDifferences } from '../../src/runtime/local/page-differences.ts'
-import { SNAPSHOT } from '../sandbox/manifest.ts'
+import { optionalPath, type ImageManifest } from '../../src/process/image.ts'
 
 /** Where a package has a file's content. */
 export type Stored = Pick<PackedFile, 'slices' | 'form'>
@@ -63,8 +61,6 @@ export async function addSiteArchives(folder: string, level: number): Promise<Ma
     }),
   )
   consistsOf(OPTIONAL_MEMORY, extensions)
-  for (const file of files.filter((one) => one.asDifferences))
-    consistsOf(file.path, [{ ...file, form: { kind: 'differences', from: `${IMAGE}/${SNAPSHOT}` } }])
   stored.set(sha256File(path.join(folder, EDITOR, SOURCES)), {
     slices: [byName.get(SOURCES)!, byName.get(FURTHER_SOURCES)!],
     form: { kind: 'split-sources' },
@@ -73,16 +69,13 @@ export async function addSiteArchives(folder: string, level: number): Promise<Ma
 }
 
 /**
- * Returns the snapshot's optional extensions, each as differences from the memory that it extends. In one archive, they
- * take a third less than in the form that a site has. Few sites need that form, and those make it themselves.
+ * Returns the snapshot's optional extensions. They repeat each other, so they share an archive. Few sites need an
+ * archive of each, and those make it themselves.
  */
 function optionalExtensions(folder: string): (Member & { bytes: Uint8Array })[] {
-  const read = (name: string): Uint8Array => new Uint8Array(fs.readFileSync(path.join(folder, IMAGE, name)))
-  return listFiles(path.join(folder, IMAGE, OPTIONAL_MEMORY)).map((name) => {
-    const base = OPTIONAL_MEMORY + name === optionalPath(DATABASE_FILE) ? MORE_FILE : SNAPSHOT
-    const bytes = read(OPTIONAL_MEMORY + name)
-    const hash = sha256(bytes)
-    swapDifferences(bytes, read(base))
-    return { bytes, sha256: hash, size: bytes.length, form: { kind: 'differences', from: `${IMAGE}/${base}` } }
+  const memories = path.join(folder, IMAGE, OPTIONAL_MEMORY)
+  return listFiles(memories).map((name) => {
+    const bytes = fs.readFileSync(path.join(memories, name))
+    return { bytes, sha256: sha256(bytes), size: bytes.length }
   })
 }

@@ -56,7 +56,8 @@ export async function makeSite(
     const target = local ? 'local' : platform ? 'platform' : 'host'
     // Brotli would take most of a minute, and few hosts serve such files.
     const variants = local || platform ? [] : (['gz'] as const)
-    await finishSite(next, { image, editor: path.join(page, 'editor'), target, variants, xzOf, leftOut }, progress)
+    const from = { image, editor: path.join(page, 'editor') }
+    await finishSite(next, { ...from, target, variants, xzOf: local ? undefined : xzOf, leftOut }, progress)
     progress.note('done')
     finish(next)
   } finally {

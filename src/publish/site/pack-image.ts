@@ -1,13 +1,20 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { MORE_FILE, LAZY_ARCHIVES, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
+import {
+  MORE_FILE,
+  LAZY_ARCHIVES,
+  optionalPath,
+  packFile,
+  type ImageFile,
+  type ImageManifest,
+  type PackedFiles,
+} from '../../process/image.ts'
 import { swapNearPointers } from '../../process/near-pointers.ts'
-import { swapDifferences } from '../../runtime/local/page-differences.ts'
 import { listFiles, sha256File, writeAtomic } from '../../node/system/files.ts'
 import { partOf } from './optional-parts.ts'
 import type { Packing } from './packing.ts'
 import { storeAs, storeGzipped } from './store-file.ts'
-import type { XzJob, XzSource } from './xz.ts'
+import type { XzJob } from './xz.ts'
 
 /**
  * The parts that a first visit waits for, in one file: the engine, its libraries and the memory snapshot, in the order
@@ -15,6 +22,9 @@ import type { XzJob, XzSource } from './xz.ts'
  * so together they are a fifth smaller than separately.
  */
 const FIRST = 'first.xz'
+
+/** Large files that few labs need. They are a third smaller with xz, and hardly anybody waits for its slower decoder. */
+const SELDOM_USED = ['onnxruntime/', packFile('numpy')].map(optionalPath)
 
 const manifestOf = (image: string): ImageManifest =>
   JSON.parse(fs.readFileSync(path.join(image, 'manifest.json'), 'utf8')) as ImageManifest
@@ -33,18 +43,17 @@ export async function packImage(image: string, folder: string, packing: Packing)
   fs.mkdirSync(folder, { recursive: true })
   if (packed !== null) fs.copyFileSync(packed, path.join(folder, FIRST))
   const first = packed === null ? undefined : describeFirst(packed, manifest)
-  const smallest: XzSource = target === 'platform' && first ? xzOf : () => Promise.resolve(null)
+  const isForXz = ({ path: name }: ImageFile): boolean =>
+    target === 'platform' ? first !== undefined : SELDOM_USED.some((start) => name.startsWith(start))
 
   const store = async (file: ImageFile): Promise<ImageFile> => {
     if (first?.parts.includes(file.name ?? file.path)) return file
     const part = partOf(file.path, leftOut)
     if (part) return { ...file, leftOut: part.name }
     const bytes = read(file)
-    const asDifferences = target === 'platform' && file.path === MORE_FILE
-    const job = { name: file.path, bytes, isMemory: asDifferences || file.path.includes('/memory/') }
-    const xz = await smallest(asDifferences ? { ...job, bytes: differences(bytes, read(manifest.snapshot!)) } : job)
-    if (xz === null) return storeGzipped(bytes, folder, file)
-    return storeAs('xz', xz, folder, asDifferences ? { ...file, asDifferences } : file)
+    const isMemory = file.path === MORE_FILE || file.path.includes('/memory/')
+    const xz = isForXz(file) && (await xzOf({ name: file.path, bytes, isMemory }))
+    return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file)
   }
   const storeAll = (files: ImageFile[]): Promise<ImageFile[]> => Promise.all(files.map(store))
   const [files, libs, optional, snapshot] = await Promise.all([
@@ -85,10 +94,4 @@ function describeFirst(packed: string, manifest: ImageManifest): PackedFiles {
     sha256: sha256File(packed),
     parts: firstFiles(manifest).map((part) => part.name ?? part.path),
   }
-}
-
-function differences(extension: Uint8Array, snapshot: Uint8Array): Uint8Array {
-  const copy = extension.slice()
-  swapDifferences(copy, snapshot)
-  return copy
 }

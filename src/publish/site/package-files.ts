@@ -2,12 +2,10 @@ import { readFile } from 'node:fs/promises'
 import type { OfflineNeeds } from '../../contract/offline.ts'
 import type { LessonOnDisk } from '../../course/lesson/load.ts'
 import type { ServedPackage } from '../../lab/packages/site.ts'
-import { messageOf } from '../../lib/error-message.ts'
 import { nameInSite } from '../../lib/site-file.ts'
 import { packagesOfCourse } from '../../node/packages/course-packages.ts'
-import { warnOnce } from '../../node/warnings.ts'
 import { offlineNeeds } from './offline-needs.ts'
-import { encodeXz } from './xz.ts'
+import { tryXz } from './xz.ts'
 
 /** Archives of at least this many bytes are compressed. That of `openai` shrinks from 22 MB to 2. */
 const LARGE = 200_000
@@ -29,7 +27,8 @@ export async function packageFiles(all: readonly LessonOnDisk[]): Promise<Packag
   for (const [i, one] of list.entries()) {
     const archive = packages[one.key]!
     const needed = needs.packages[i]!
-    const xz = archive.length < LARGE ? null : await compressed(needed.path, archive)
+    const made = archive.length < LARGE ? null : await tryXz({ name: needed.path, bytes: archive, isMemory: false })
+    const xz = made === null ? null : await readFile(made)
     if (xz) {
       one.compressed = { size: archive.length, xz: xz.length }
       needed.xz = xz.length
@@ -38,13 +37,4 @@ export async function packageFiles(all: readonly LessonOnDisk[]): Promise<Packag
     files.set(nameInSite(needed), xz ?? archive)
   }
   return { list, lessons: [...new Set([...users.values()].flat().map(({ id }) => id))], files, needs }
-}
-
-async function compressed(name: string, bytes: Uint8Array): Promise<Uint8Array | null> {
-  try {
-    return await readFile(await encodeXz({ name, bytes, isMemory: false }))
-  } catch (error) {
-    warnOnce(`The site will be larger, because it has to do without xz. ${messageOf(error)}`)
-    return null
-  }
 }

@@ -3,9 +3,11 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
+import { messageOf } from '../../lib/error-message.ts'
 import { findPython } from '../../node/bootstrap/python.mjs'
 import { sha256 } from '../../node/system/files.ts'
 import { CACHE } from '../../node/system/paths.ts'
+import { warnOnce } from '../../node/warnings.ts'
 
 /** Something to compress with xz. That takes about a second for each megabyte, so results are kept by content. */
 export interface XzJob {
@@ -55,6 +57,13 @@ export async function encodeXz(job: XzJob, level = BEST): Promise<string> {
   await encoding
   return kept
 }
+
+/** Like `encodeXz`, but warns and returns null if this machine cannot do it. */
+export const tryXz = (job: XzJob, level = BEST): Promise<string | null> =>
+  encodeXz(job, level).catch((error: unknown) => {
+    warnOnce(`The site will be larger, because it has to do without xz. ${messageOf(error)}`)
+    return null
+  })
 
 function encode(job: XzJob, level: number, target: string): Promise<void> {
   const [command = '', ...args] = findPython()

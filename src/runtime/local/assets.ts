@@ -138,11 +138,7 @@ export async function get(url: string, init?: RequestInit): Promise<Response> {
 export async function download(base: string, file: ImageFile): Promise<Blob> {
   if (file.leftOut !== undefined) throw new Error(leftOutMessage(file.leftOut))
   return retryUnlessUpdated(
-    async (init) => {
-      const content = await fetchContent(base, file, () => {}, init)
-      // The manifest has the hash of the restored pages, not that of their differences.
-      return file.asDifferences ? content : verified(file, content)
-    },
+    async (init) => verified(file, await fetchContent(base, file, () => {}, init)),
     () => isManifestOutdated(base),
   )
 }

@@ -1,6 +1,5 @@
-import type { Archive, ImageFile, ImageManifest } from '../../process/image.ts'
+import type { Archive, ImageManifest } from '../../process/image.ts'
 import { blobArchive } from './blob-archive.ts'
-import { swapDifferences } from './page-differences.ts'
 import { unpack } from './unpack.ts'
 import { machineFailure } from '../../contract/machine-failure.ts'
 
@@ -91,15 +90,6 @@ export class Parts {
     const whole = this.bytes(SNAPSHOT)
     const bytes = await Promise.race([this.#begun.promise, whole])
     return { bytes, arriving: whole.then(() => {}) }
-  }
-
-  /** The pages for programs that need more than the snapshot; null if the interpreter has to make them. */
-  async more(file: ImageFile): Promise<Uint8Array | null> {
-    const pages = await this.bytes(file.path)
-    if (!file.asDifferences) return pages
-    if (this.#hasKeptSnapshot) return null
-    swapDifferences(pages, await this.bytes(SNAPSHOT))
-    return pages
   }
 
   async module(name: string): Promise<Record<string, unknown>> {

@@ -46,7 +46,7 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
     libs,
     manifest.snapshot ? parts.snapshot() : null,
   ])
-  const moreFile = manifest.files.find((file) => file.path === MORE_FILE)
+  const hasMore = manifest.files.some((file) => file.path === MORE_FILE)
   let more: SandboxImage['more'] | undefined
   const image: SandboxImage = {
     manifest,
@@ -63,7 +63,7 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
     arriving: snapshot && snapshot.arriving,
     // Read only when a program needs it, because this thread then keeps a copy of 23 MB.
     get more() {
-      if (more === undefined) more = moreFile ? parts.more(moreFile) : null
+      if (more === undefined) more = hasMore ? parts.bytes(MORE_FILE) : null
       return more
     },
     set more(pages) {

@@ -11,7 +11,6 @@ import { addressesIn } from '../../../src/page/app/offline/addresses.ts'
 import type { ImageManifest } from '../../../src/process/image.ts'
 import { packSnapshot, PAGE, readSnapshot, type MemoryImage } from '../../../src/process/memory-image.ts'
 import { download } from '../../../src/runtime/local/assets.ts'
-import { Parts } from '../../../src/runtime/local/sandbox-files.ts'
 import { unpack } from '../../../src/runtime/local/unpack.ts'
 import { downloadImage } from '../../../src/runtime/local/whole-image.ts'
 import { tempFolder } from '../../tools/temp.ts'
@@ -166,21 +165,15 @@ describe('[K13] a site has each file of the sandbox once', () => {
     expect(came).toEqual(new Map(Object.entries(CONTENT).map(([name, whole]) => [name, sha256(whole)])))
   })
 
-  it('the engine restores the further memory of a package from its differences', async () => {
-    const folder = await site('platform')
+  it('a large file that few labs need is xz also in a local site, and arrives whole', async () => {
+    const name = 'optional/packs/numpy.zip'
+    const folder = tempFolder({})
+    const packing = { target: 'local', xzOf: (job) => encodeXz(job, 1) } satisfies Packing
+    await packImage(image({ ...CONTENT, [name]: bytes(200_000, 10) }), folder, packing)
+    expect(listFiles(folder).filter((one) => one.endsWith('.xz'))).toEqual([`${name}.xz`])
     host(folder)
-    const manifest = manifestOf(folder)
-    const more = manifest.files.find((file) => file.path === 'more.bin')!
-    expect(await hashOf(download(BASE, more))).not.toBe(more.sha256)
-    const parts = new Parts()
-    for (const message of [
-      { type: 'manifest', manifest },
-      { type: 'part', name: more.path, blob: await download(BASE, more) },
-      { type: 'packed', bytes: fs.readFileSync(path.join(folder, 'first.xz')) },
-      { type: 'packed', bytes: null },
-    ])
-      parts.take(message)
-    expect(sha256((await parts.more(more))!)).toBe(more.sha256)
+    const file = manifestOf(folder).optional.find((one) => one.path === name)!
+    expect(await hashOf(download(BASE, file))).toBe(file.sha256)
   })
 
   it('without xz, a package has to do with gzip', async () => {

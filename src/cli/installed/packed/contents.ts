@@ -28,11 +28,7 @@ export interface Slice {
   length: number
 }
 
-type Form =
-  | { kind: 'near-pointers' }
-  /** `from` is the path of a file that is listed earlier. */
-  | { kind: 'differences'; from: string }
-  | { kind: 'split-sources' }
+type Form = { kind: 'near-pointers' } | { kind: 'split-sources' }
 
 /** The subfolder for files that are being unpacked. */
 export const INCOMPLETE = 'incomplete'

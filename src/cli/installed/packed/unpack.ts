@@ -5,7 +5,6 @@ import { buffer } from 'node:stream/consumers'
 import { zstdDecompressSync } from 'node:zlib'
 import { messageOf } from '../../../lib/error-message.ts'
 import { swapNearPointers } from '../../../process/near-pointers.ts'
-import { swapDifferences } from '../../../runtime/local/page-differences.ts'
 import { UsageError } from '../../../contract/usage-error.ts'
 import { joinSources } from '../../../publish/site/split-sources.ts'
 import { sha256 } from '../../../node/system/files.ts'
@@ -28,7 +27,7 @@ export async function unpack(root: string, files: readonly PackedFile[], folder:
         slices.push(archives.get(archive)!.subarray(offset, offset + length))
         if (lastUse.get(archive) === file) archives.delete(archive)
       }
-      const bytes = restore(file, slices, folder)
+      const bytes = restore(file, slices)
       if (sha256(bytes) !== file.sha256) throw damaged(root, `${file.path} has the wrong checksum`)
       if (write(file, bytes, folder)) written.push(file.path)
     }
@@ -53,13 +52,12 @@ async function decompress(archive: string): Promise<Uint8Array> {
   }
 }
 
-function restore({ form }: PackedFile, slices: Uint8Array[], folder: string): Uint8Array {
+function restore({ form }: PackedFile, slices: Uint8Array[]): Uint8Array {
   if (form === undefined) return slices[0]!
   if (form.kind === 'split-sources') return joinSources(slices[0]!, slices[1]!)
   // A copy, because the words of a snapshot have to be aligned.
   const bytes = new Uint8Array(slices[0]!)
-  if (form.kind === 'near-pointers') swapNearPointers(bytes)
-  else swapDifferences(bytes, new Uint8Array(fs.readFileSync(path.join(folder, form.from))))
+  swapNearPointers(bytes)
   return bytes
 }
 

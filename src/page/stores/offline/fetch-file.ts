@@ -47,9 +47,7 @@ export async function fetchFile(
 
 async function isIntact(file: NonNullable<NeededFile['listed']>, body: Blob): Promise<boolean> {
   try {
-    const content = await contentOf(file, body.stream())
-    // The manifest has the hash of the restored pages, not that of their differences.
-    if (!file.asDifferences) await verified(file, content)
+    await verified(file, await contentOf(file, body.stream()))
     return true
   } catch {
     return false

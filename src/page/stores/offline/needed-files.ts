@@ -10,7 +10,7 @@ export interface Manifest {
   first?: SiteFile & { parts: string[] }
 }
 
-type Listed = SiteFile & { name?: string; asDifferences?: boolean }
+type Listed = SiteFile & { name?: string }
 
 export interface Site {
   manifests: Record<'sandbox' | 'editor', Manifest>
