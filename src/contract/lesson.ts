@@ -120,6 +120,8 @@ export type LessonCard = Pick<
 > & {
   /** The lesson is a drill or an exam. */
   isSitting?: true
+  /** [SC103] The instructor of a school's class has added it. */
+  isOfClass?: true
   /** It is an exam with a certificate of its own. */
   isExam?: true
   /** The incident of the day is drawn from this lesson. */

@@ -161,6 +161,8 @@ export interface LessonSummary extends Pick<
   LessonStanding,
   'lesson' | 'title' | 'isRetired' | 'pointsMax' | 'opens' | 'due'
 > {
+  /** Set if the class has its own list of lessons, which the page's cards need not follow. */
+  part?: { id: string; title: string }
   grades: Distribution
   /** Numbers of learners. `missing`: their deadline has passed, and they have no grade. */
   full: number
@@ -248,8 +250,11 @@ export interface Regrade {
   changes: { learner: Person; before: number | null; after: number | null }[]
 }
 
-/** `correction`: an upgrade of Faultline has corrected a grade. `course`: the course or grading.yaml has changed. */
-export type EventKind = 'correction' | 'course' | 'regrade' | 'member' | 'class' | 'exam'
+/**
+ * `correction`: an upgrade of Faultline has corrected a grade. `course`: the course or grading.yaml has changed.
+ * `lesson`: an instructor has changed the class's lessons.
+ */
+export type EventKind = 'correction' | 'course' | 'lesson' | 'regrade' | 'member' | 'class' | 'exam'
 
 /** A fact from which grades follow. `at` and `by` are null where the school did not record them, or nobody acted. */
 export type HistoryEntry = {

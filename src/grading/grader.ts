@@ -70,6 +70,8 @@ export interface GradedLesson extends Pick<LoadedLesson, 'earlier'> {
   extraMinutes?: number
   /** All variants of the lesson, if it has several. */
   variants?: GradedLesson[]
+  /** Finds the packages of a lesson for which none may be fetched. */
+  withPackages?: (files: Files, lab: Lab) => Promise<Lab>
   /** A digest of everything that a grade depends on, except the submitted files. */
   digest: string
 }
@@ -298,12 +300,13 @@ function gradedCheck(
   }
 }
 
-export async function requestOf({ lesson, seeds }: GradedLesson, files: Files): Promise<CheckRequest> {
+export async function requestOf(graded: GradedLesson, files: Files): Promise<CheckRequest> {
+  const { lesson, seeds, withPackages: provided = (own, lab) => withPackages(null, own, lab) } = graded
   const project = projectIn('The submission', gradedFiles(lesson, files).files)
   const learners = gradedLab(lesson, project.lab, readLab(files).lab)
   // Uses only the packages of the lesson's own solution, so that no submission can make the grader fetch and run
   // packages that it names.
-  const lab = await withPackages(null, overlay(lesson.start, lesson.solution), learners).catch((error: unknown) => {
+  const lab = await provided(overlay(lesson.start, lesson.solution), learners).catch((error: unknown) => {
     throw error instanceof UsageError ? new MissingPackages(wordsOf(error)) : error
   })
   return {

@@ -130,6 +130,14 @@ export const NOTHING_WITHHELD: Withheld = { seeds: [], checks: () => ({}), polic
 /** The folder for withheld checks among the lesson's own. */
 export const WITHHELD_CHECKS = 'checks/withheld/'
 
+/** Renames a withheld checks/NAME.py: pytest requires a unique name for each module, and the lesson may use the same. */
+export const withheldPathOf = (file: string): string =>
+  file.replace('checks/', WITHHELD_CHECKS).replace(/\/(test_[^/]+)\.py$/, '/$1_withheld.py')
+
+/** The reverse. */
+export const pathInWithheldFolder = (file: string): string =>
+  file.replace(WITHHELD_CHECKS, 'checks/').replace(/\/(test_[^/]+)_withheld\.py$/, '/$1.py')
+
 /**
  * Reads the folder given by --withheld: grading.yaml, and LESSON/checks/test_*.py for each lesson with further checks.
  */
@@ -213,13 +221,7 @@ function withheldChecks(
     if (name === undefined || rest === undefined) continue
     const lesson = idOf(name)
     if (lesson === undefined) unknown(name, file, 1)
-    // Rename the withheld checks, because pytest requires a unique name for each module and the lesson may use the same
-    // names.
-    else
-      checks.set(lesson, {
-        ...checks.get(lesson),
-        [`${WITHHELD_CHECKS}${rest.replace(/(^|\/)(test_[^/]+)\.py$/, '$1$2_withheld.py')}`]: text,
-      })
+    else checks.set(lesson, { ...checks.get(lesson), [withheldPathOf(`checks/${rest}`)]: text })
   }
   return checks
 }

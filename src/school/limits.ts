@@ -10,6 +10,16 @@ export const LIMITS = {
   requestsOfAccount: 300,
   requestsOfAddress: 1200,
   name: 100,
+  /** Bytes in the request with a lesson's folder, and in what is made of it. docs/teaching/SCHOOL-LESSONS.md has these. */
+  upload: 12 * 1024 * 1024,
+  builtLesson: 20_000_000,
+  secondsToRead: 60,
+  minutesToProve: 30,
+  /** In one class: the uploads that are not published, and all editions. */
+  uploads: 10,
+  editions: 500,
+  /** How many editions back a learner's untouched files are recognised. */
+  earlierEditions: 10,
 } as const
 
 /** How long requests, and then grading, may go on when the school is asked to stop. */

@@ -4,6 +4,7 @@ import { CLASS_ROUTES } from './classes/routes.ts'
 import { EXAM_ROUTES } from './exams/routes.ts'
 import type { Route } from './http/route.ts'
 import { LEARNER_ROUTES } from './learner/routes.ts'
+import { LESSON_ROUTES } from './lessons/routes.ts'
 import { LTI_ROUTES } from './lti/routes.ts'
 import { HEALTH_ROUTES } from './ops/routes.ts'
 import { SUBMISSION_ROUTES } from './submissions/routes.ts'
@@ -19,6 +20,7 @@ export const ROUTES: readonly Route[] = [
   ...LEARNER_ROUTES,
   ...TEACHING_ROUTES,
   ...REGRADE_ROUTES,
+  ...LESSON_ROUTES,
   ...EXAM_ROUTES,
   ...BADGE_ROUTES,
   ...LTI_ROUTES,

@@ -15,6 +15,8 @@ export interface School {
   course: SchoolCourse
   /** What grades follow. `applyChange` brings it up to date with `course`. */
   syllabus: Syllabus
+  /** [SC100] Set if `course` and `syllabus` are those of one class: the school with the course as its folder has it. */
+  whole?: School
   db: Db
   queue: Queue
   log: Logger

@@ -7,9 +7,9 @@ import { readFiles } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import type { SignedIn, Submission } from '../../src/contract/school.ts'
 import type { ClassPolicies, LearnerInLesson } from '../../src/contract/school-teach.ts'
-import { violations } from './axe.ts'
-import { code, LAPTOP, openLesson, PHONE, SLOW, typeAtStart } from './page.ts'
+import { code, openLesson, SLOW, typeAtStart } from './page.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
+import { review } from './school-review.ts'
 import { expect, test, type Locator, type Page } from './test.ts'
 
 test.describe.configure({ timeout: 300_000 })
@@ -54,25 +54,6 @@ const region = (name: string, page = owner) => page.getByRole('region', { name, 
 const dialog = (page = owner) => page.getByRole('dialog').last()
 const attention = (text: string) => region('Needs attention').getByRole('listitem').filter({ hasText: text })
 const gradesOf = (name: string, page = owner) => page.getByRole('row').filter({ hasText: name })
-
-/**
- * Checks a page on a phone in the dark theme, and on a laptop in the light one. With SCHOOL_SCREENSHOTS, saves pictures
- * of both into that folder.
- */
-async function review(page: Page, name: string): Promise<void> {
-  const folder = process.env['SCHOOL_SCREENSHOTS']
-  for (const size of [PHONE, LAPTOP]) {
-    await page.setViewportSize(size)
-    const colorScheme = size === PHONE ? 'dark' : 'light'
-    await page.emulateMedia({ colorScheme })
-    // A certificate to print has no theme.
-    await expect(page.locator(`html:not([data-theme]), html[data-theme=${colorScheme}]`)).toBeAttached()
-    const fullPage = !(await dialog(page).isVisible())
-    if (folder) await page.screenshot({ path: `${folder}/${name}-${size.width}.png`, animations: 'disabled', fullPage })
-    expect.soft(await violations(page), name).toEqual([])
-    expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(size.width)
-  }
-}
 
 const idOfClass = (): string => /teach\/([^/]+)/.exec(owner.url())![1]!
 

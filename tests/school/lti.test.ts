@@ -10,6 +10,8 @@ import type { Choice, Chosen, Entered, LinkedClass, Login } from '../../src/cont
 import type { ClassOverview, ClassPolicies, Roster } from '../../src/contract/school-teach.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { LESSON, ORIGIN, useSchool, type Person } from './fixture.ts'
+import { addEdition } from './editions.ts'
+import { HELLO, helloFolder } from './lesson-folders.ts'
 import { addGraded } from './grades.ts'
 import { isNewSubmission, startPlatform } from './lti-platform.ts'
 
@@ -213,6 +215,28 @@ it('[SC43] a lesson’s line item has its one maximum, and the front page has no
     }),
   ])
 })
+
+it('[SC100] [SC108] a class’s own lesson is chosen, opened and graded there and in a copy, and nowhere else', async () => {
+  const [teacher, ofLesson] = [as('Instructor', `${ROLE}Instructor`), { [`${CLAIM}custom`]: { lesson: HELLO } }]
+  const instructor = await launch({ ...teacher, [GRADES]: undefined })
+  await addEdition(test, instructor, instructor.path, helloFolder())
+  const { ticket, lessons } = await offer(teacher)
+  expect(lessons.at(-1)).toEqual({ id: HELLO, title: 'Hello' })
+  const { jwt } = await test.json<Chosen>(null, 'POST', '/api/lti/choices', { ticket, lessons: [HELLO] })
+  expect(decodeJwt(jwt)[`${LINKING_CLAIM}content_items`]).toMatchObject([{ lineItem: { scoreMaximum: 2 } }])
+
+  const learner = await launch(ofLesson)
+  expect(learner.page).toBe(`/lesson/${HELLO}`)
+  const decision = { extension: null, points: 1, late: null, excused: false, comment: '' }
+  await test.json(owner, 'PUT', `${learner.path}/members/${learner.id}/lessons/${HELLO}`, decision)
+  await work()
+  expect(platform.scores).toMatchObject([{ scoreGiven: 1, scoreMaximum: 2 }])
+
+  const ofCopy = { [`${CLAIM}custom`]: { lesson: HELLO, course_history: course } }
+  course = randomUUID()
+  await expect(launch(ofLesson)).rejects.toThrow('no longer has this activity’s lesson')
+  expect((await launch(ofCopy)).page).toBe(`/lesson/${HELLO}`)
+}, 60_000)
 
 it('[SC40] [SC44] a platform can have two sites, and an audience of its own', async () => {
   const [second, instructor] = ['https://college.example', as('Instructor', `${ROLE}Instructor`)]

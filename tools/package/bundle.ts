@@ -11,6 +11,7 @@ export const ENTRIES = {
   guest: 'src/node/sandbox/guest.ts',
   search: 'src/cli/search/serve.ts',
   similar: 'src/grading/similarity-worker.ts',
+  reader: 'src/school/lessons/reader-worker.ts',
   world: 'src/course/lesson/world-kit.ts',
 }
 

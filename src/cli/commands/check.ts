@@ -1,12 +1,12 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
-import type { LoadedLesson } from '../../contract/lesson.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
 import { PREFIX } from '../../course/lesson/lesson-names.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import { checkLesson, type CheckOptions, type LessonReport } from '../../authoring/check-lesson.ts'
+import { mutantsInTurn } from '../../authoring/mutants-in-turn.ts'
 import { checkReviews } from '../../authoring/check-reviews.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
 import { lessonsIn } from '../../node/lessons-in.ts'
@@ -192,11 +192,6 @@ async function checkOne(
     broken.map(plain).forEach(sayBroken)
     return { id, title, broken, variants: [], ok: false, wants: [], notes: [] }
   }
-}
-
-/** [G20] The first variant is proved with every mutant, and the others with some of them each. */
-function mutantsInTurn(loaded: LoadedLesson, variant: number, count: number): LoadedLesson {
-  return { ...loaded, mutants: loaded.mutants.filter((_, i) => i % (count - 1) === variant - 1) }
 }
 
 function variantPrinter({ learner = false }: Checking): (report: VariantReport) => void {

@@ -92,7 +92,11 @@ const pathFrom = (folder: string, file: string): string => relative(folder, file
  * [D9] What the links in the text of a part or a lesson can name. A built-in text means built-in lessons, whatever the
  * course calls its own. A course that does not choose its parts knows of built-in lessons only in its copies of them.
  */
-function targetsOf({ lessons, available, isListed }: Course, id: string, isBuiltIn: boolean): LessonTargets {
+export function targetsOf(
+  { lessons, available, isListed }: Course,
+  id: string,
+  isBuiltIn: boolean,
+): Required<Omit<LessonTargets, 'unlinked'>> {
   const { own, builtIn } = available.lessons
   const isCopy = [...builtIn, ...available.parts.builtIn].includes(id)
   return {

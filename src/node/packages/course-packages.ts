@@ -13,7 +13,7 @@ import { withPackagesOrWarn } from './provide.ts'
  * solution, as `faultline check` runs them. `users`: the lessons that need each, by its key.
  */
 export async function packagesOfCourse(
-  lessons: readonly LessonOnDisk[],
+  lessons: readonly Pick<LessonOnDisk, 'lesson' | 'folder'>[],
 ): Promise<{ list: ServedPackage[]; packages: Packages; users: Map<string, Lesson[]> }> {
   const packages: Packages = {}
   const users = new Map<string, Lesson[]>()

@@ -1,7 +1,7 @@
-import { audience, cards, loadLesson as lessonOf, summary, title, versions, worlds } from 'virtual:lessons'
+import { audience, cards as ofSite, loadLesson as inSite, summary, title, versions, worlds } from 'virtual:lessons'
 import lessonsWithPackages from 'virtual:lessons-with-packages'
 import type { FileContent, Files } from '../../contract/files.ts'
-import { PACKAGE_LIST } from '../../contract/lab.ts'
+import { PACKAGE_LIST, type Lab } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { RunLink } from '../../contract/link.ts'
 import type { PackUse } from '../../contract/packs.ts'
@@ -36,10 +36,17 @@ import { chosenVariant, linkedVariant } from './chosen-variant.ts'
 import { folderPicker } from './folder-picker.ts'
 import { hostAddress } from './host-address.ts'
 import { lazyRuntime } from './lazy-runtime.ts'
-import type { SchoolClient } from '../stores/school/client.ts'
+import type { ClassCourse, SchoolClient } from '../stores/school/client.ts'
 import type { Platform } from './lms/open.ts'
 
-async function loadWorld(lessonId: string): Promise<OutsideWorld | undefined> {
+/** In a school, a class's lessons lie over the site's. */
+let ofClass: ClassCourse | undefined
+/** A school sends no lab with a lesson. */
+type WithLab = Lesson & { lab?: Lab }
+const lessonOf = (id: string): Promise<WithLab & { variants?: WithLab[] }> => ofClass?.lessonOf(id) ?? inSite(id)
+
+async function loadWorld(id: string): Promise<OutsideWorld | undefined> {
+  const lessonId = ofClass?.worldOf(id) ?? id
   const load = Object.hasOwn(worlds, lessonId) ? worlds[lessonId] : undefined
   if (!load) return undefined
   const [{ handlers }, { outsideWorld }] = await Promise.all([load(), import('../../course/lesson/world.ts')])
@@ -55,6 +62,7 @@ const listsIn = (files: Files): FileContent[] =>
 async function loadLesson(id: string, choose: (variants: readonly Lesson[]) => Promise<number>): Promise<Lesson> {
   const { variants, ...first } = await lessonOf(id)
   const { lab, ...lesson } = variants ? variants[await choose(variants)]! : first
+  if (!lab) return lesson
   keepLab(lesson.start, lab)
   if (!lessonsWithPackages.includes(id))
     for (const list of listsIn({ ...lesson.start, ...lesson.solution })) fulfilled.add(list)
@@ -88,7 +96,7 @@ async function readFiles(files: Files): Promise<LabReading> {
 }
 
 const earlierEditions = async (lesson: Lesson): Promise<Lesson[]> =>
-  (await import('./earlier-editions.ts')).earlierEditionsOf(lesson)
+  ofClass?.earlierEditionsOf(lesson) ?? (await import('./earlier-editions.ts')).earlierEditionsOf(lesson)
 
 /** Returns the lesson in the variant and edition that a link was made on, or else as it is now. */
 async function loadLinked(id: string, { start }: RunLink): Promise<Lesson> {
@@ -100,6 +108,8 @@ async function loadLinked(id: string, { start }: RunLink): Promise<Lesson> {
 
 /** The composition root: the only place that chooses which implementation stands behind each port. */
 export async function compose(platform?: Platform, school?: SchoolClient): Promise<AppStores> {
+  ofClass = school?.course
+  const cards = ofClass?.cards ?? ofSite
   const place = new URL('.', document.baseURI).pathname
   // Courses on one host share the browser's storage, and lessons of two may have the same names.
   const account = school?.store.getState().account
@@ -150,7 +160,11 @@ export async function compose(platform?: Platform, school?: SchoolClient): Promi
     composeCompletions: async () => (await import('../../lab/compose/completions.ts')).composeCompletions,
     loadWorld,
     projectOf: async (lesson, files) =>
-      (await import('./export-project.ts')).projectOf(lesson, files, Object.hasOwn(worlds, lesson.id)),
+      (await import('./export-project.ts')).projectOf(
+        lesson,
+        files,
+        Object.hasOwn(worlds, ofClass?.worldOf(lesson.id) ?? lesson.id),
+      ),
     experiments: async () => (await import('./experiment/tools.ts')).experimentTools,
     links: () => import('./run-links.ts'),
     drafts: database.drafts,

@@ -23,7 +23,7 @@ async function show(): Promise<void> {
   const platform = forPlatform === null ? undefined : await (await import('./lms/open.ts')).connect(forPlatform)
   const isSchool = document.querySelector(`meta[name="${SCHOOL_TAG}"]`) !== null
   const around = isSchool ? import('../ui/school/learner/InSchool.tsx') : undefined
-  const stores = await compose(platform, isSchool ? (await import('./school/open.ts')).openSchool() : undefined)
+  const stores = await compose(platform, isSchool ? await (await import('./school/open.ts')).openSchool() : undefined)
   const Around = (await around)?.InSchool
   await index
   createRoot(document.getElementById('root')!).render(<App stores={stores} Around={Around} />)

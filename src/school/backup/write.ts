@@ -7,7 +7,7 @@ import { UsageError } from '../../contract/usage-error.ts'
 import type { Db } from '../database/tables.ts'
 import { tablesOf, type Header, type Part, type PendingJob } from './schema.ts'
 
-/** A row can hold megabytes. */
+/** A row can hold megabytes, and an edition of a lesson tens of them. */
 const ROWS_AT_A_TIME = 50
 
 /** [SC59] Writes the school as it is at one moment. The file appears only when it is complete. */
@@ -35,7 +35,8 @@ async function* linesOf(db: Db): AsyncGenerator<string> {
   yield line({ faultlineBackup: 1, migration: last.rows[0]!.name })
   for (const { name, columns } of tables) {
     const texts = sql.join(columns.map((column) => sql`${sql.id(column.name)}::text`))
-    for await (const rows of inBatches<(string | null)[]>(db, sql`to_json(array[${texts}]) from ${sql.id(name)}`))
+    const size = name === 'lesson_editions' ? 1 : ROWS_AT_A_TIME
+    for await (const rows of inBatches<(string | null)[]>(db, sql`to_json(array[${texts}]) from ${sql.id(name)}`, size))
       yield line({ table: name, rows })
   }
   const pending = sql`json_build_object('name', name, 'data', data, 'options', json_strip_nulls(json_build_object(
@@ -46,10 +47,10 @@ async function* linesOf(db: Db): AsyncGenerator<string> {
 }
 
 /** `selection`: a query for one value per row, without its `select`. */
-async function* inBatches<T>(db: Db, selection: RawBuilder<unknown>): AsyncGenerator<T[]> {
+async function* inBatches<T>(db: Db, selection: RawBuilder<unknown>, size = ROWS_AT_A_TIME): AsyncGenerator<T[]> {
   await sql`declare batches cursor for select ${selection}`.execute(db)
   for (;;) {
-    const { rows } = await sql<Record<string, T>>`fetch ${sql.lit(ROWS_AT_A_TIME)} from batches`.execute(db)
+    const { rows } = await sql<Record<string, T>>`fetch ${sql.lit(size)} from batches`.execute(db)
     if (rows.length === 0) break
     yield rows.map((row) => Object.values(row)[0]!)
   }

@@ -5,6 +5,7 @@ import type { Terms } from '../../grading/certify/conditions.ts'
 import { shortId } from '../../grading/certify/register.ts'
 import type { Call } from '../http/route.ts'
 import { standingsOf } from '../grades/standings.ts'
+import { wholeOf } from '../lessons/class-view.ts'
 import { profileOf } from './issuer.ts'
 import type { Registered } from './register.ts'
 import type { Offer } from '../../contract/school-teach.ts'
@@ -15,14 +16,16 @@ import { policiesOf } from '../grades/rules.ts'
 export const TERMS: Terms = { pass: 1, conditions: undefined }
 
 export function achievementsAt({ school, origin }: Pick<Call, 'school' | 'origin'>): Achievement[] {
-  const lessons = [...school.course.lessons.values()].map(({ lesson }) => lesson)
+  const lessons = [...wholeOf(school).course.lessons.values()].map(({ lesson }) => lesson)
   return achievementsOf(courseTitleOf(lessons), requiredOf(lessons), profileOf(origin).url)
 }
 
 /** [SC27] The caller's official grades in a class, as `faultline certify` reads them from a file of results. */
 export async function resultsOf({ school, inClass, caller }: Call<'member'>): Promise<Learner> {
-  const standings = (await standingsOf(school, inClass.id, caller.id)).filter(({ isRetired }) => !isRetired)
-  const isSitting = (id: string): boolean => school.course.lessons.get(id)!.lesson.sitting !== undefined
+  // [SC103] Badges are the course's, whatever a class has added or withdrawn.
+  const { lessons } = wholeOf(school).course
+  const standings = (await standingsOf(school, inClass.id, caller.id)).filter(({ lesson }) => lessons.has(lesson))
+  const isSitting = (id: string): boolean => lessons.get(id)!.lesson.sitting !== undefined
   const bestSittings = standings.flatMap(({ lesson, best }) => (best !== null && isSitting(lesson) ? [best] : []))
   const sittings =
     bestSittings.length === 0

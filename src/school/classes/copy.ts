@@ -1,6 +1,8 @@
 import { addDays } from '../../lib/time-zone.ts'
 import type { Db } from '../database/tables.ts'
 import { policiesOf } from '../grades/rules.ts'
+import { schoolOfClass } from '../lessons/class-view.ts'
+import { copyLessons } from '../lessons/copy.ts'
 import type { School } from '../school.ts'
 import { recordPolicies } from '../teaching/policies.ts'
 
@@ -13,10 +15,12 @@ export interface Copying {
   author: string | null
 }
 
-/** [SC64] Gives a class the rules of another, without any exception for a learner. `db` is a transaction. */
+/** [SC64] Gives a class the lessons and the rules of another, without any exception for a learner. `db` is a transaction. */
 export async function copyRules(school: School, db: Db, { from, to, days, timeZone, author }: Copying): Promise<void> {
+  await copyLessons(db, from, to)
+  const { syllabus } = await schoolOfClass(school, to, db)
   const policyFor = await policiesOf(db, from)
-  const changes = [...school.syllabus.values()].flatMap((lesson) => {
+  const changes = [...syllabus.values()].flatMap((lesson) => {
     const { isOwn, revision: _revision, ...policy } = policyFor(lesson)
     // The dates in grading.yaml belong to the old term too.
     if (lesson.isRetired || (!isOwn && (policy.due === null || days === 0))) return []

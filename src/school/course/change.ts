@@ -4,6 +4,7 @@ import type { GradeLimits } from '../../grading/grader.ts'
 import { plural } from '../../lib/plural.ts'
 import { keepExams } from '../exams/editions.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
+import { ownMaxima } from '../lessons/class-view.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import type { School } from '../school.ts'
 import { describeChange, successorOf, UNUSED, usageOf } from './describe.ts'
@@ -80,7 +81,18 @@ export async function planChange(
   const [affecting, grades] = [pairs.filter(affectsGrades), [] as GradeChange[][]]
   for (const { id } of classes)
     if (before === null) grades.push(await correctionsIn(db, id, course, entries))
-    else if (affecting.length > 0) grades.push(await changesIn(db, id, affecting))
+    else if (affecting.length > 0) {
+      // [SC105] A class's own edition keeps its maximum, whatever becomes of the course's.
+      const maxima = await ownMaxima(db, id)
+      const inClass = affecting.map(([earlier, next]) => {
+        const own = maxima.has(earlier.id) && { pointsMax: maxima.get(earlier.id)! }
+        return [
+          { ...earlier, ...own },
+          { ...next, ...own },
+        ] as const
+      })
+      grades.push(await changesIn(db, id, inClass))
+    }
   return {
     before,
     entries,
@@ -89,6 +101,8 @@ export async function planChange(
     classes,
   }
 }
+
+const KEEPS_ITS_OWN = 'It has changed in the course. This class keeps its own edition.'
 
 const renameAdvice = (from: string, to: string): string =>
   `If it was renamed, start the school with --renamed ${from}=${to}, and its grades, rules and drafts move too.`
@@ -114,14 +128,14 @@ export async function applyChange(school: School, change: CourseChange): Promise
     for (const { id, pointsMax, digest } of entries)
       if (digest !== '') await unscaled.set({ points_max: pointsMax }).where('lesson', '=', id).execute()
 
-    const ofLessons = classes.flatMap(({ id: class_id }) =>
-      lessons.map(({ id, sentences }): ClassEvent => ({
-        class_id,
-        lesson: id,
-        kind: 'course',
-        text: sentences.join(' '),
-      })),
-    )
+    const ofLessons: ClassEvent[] = []
+    for (const { id: class_id } of lessons.length > 0 ? classes : []) {
+      const corrected = await ownMaxima(db, class_id)
+      for (const { id, sentences } of lessons) {
+        const text = corrected.has(id) ? KEEPS_ITS_OWN : sentences.join(' ')
+        ofLessons.push({ class_id, lesson: id, kind: 'course', text })
+      }
+    }
     const ofGrades = grades.map((one): ClassEvent => ({
       class_id: one.classId,
       user_id: one.learner.id,

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { sql } from 'kysely'
 import { plural } from '../../lib/plural.ts'
 import type { Db } from '../database/tables.ts'
 import type { SyllabusEntry } from './entry.ts'
@@ -6,12 +7,16 @@ import type { SyllabusEntry } from './entry.ts'
 /** How much the school has stored for a lesson. `running`: sittings that have not ended. */
 export type Usage = Record<'submissions' | 'decisions' | 'drafts' | 'running', number>
 
-export async function usageOf(db: Db): Promise<Map<string, Usage>> {
+/** In the whole school, or in one class. */
+export async function usageOf(db: Db, classId?: string): Promise<Map<string, Usage>> {
+  const isInClass = classId === undefined ? sql<boolean>`true` : sql<boolean>`class_id = ${classId}`
+  const isOfMember =
+    classId === undefined ? isInClass : sql<boolean>`user_id in (select user_id from members where ${isInClass})`
   const sources = {
-    submissions: db.selectFrom('submissions').select('lesson'),
-    decisions: db.selectFrom('decisions').select('lesson'),
-    drafts: db.selectFrom('saved_work').select('lesson').where('kind', '=', 'drafts'),
-    running: db.selectFrom('sittings').select('lesson').where('ending', 'is', null),
+    submissions: db.selectFrom('submissions').select('lesson').where(isInClass),
+    decisions: db.selectFrom('decisions').select('lesson').where(isInClass),
+    drafts: db.selectFrom('saved_work').select('lesson').where('kind', '=', 'drafts').where(isOfMember),
+    running: db.selectFrom('sittings').select('lesson').where('ending', 'is', null).where(isInClass),
   }
   const usage = new Map<string, Usage>()
   for (const what of Object.keys(sources) as (keyof Usage)[]) {

@@ -26,11 +26,13 @@ export function readRenamed(given: readonly string[], course: SchoolCourse, isKn
   return renamed
 }
 
-/** Where a learner has one row for each lesson, these columns tell their rows apart. */
+/** Where a learner or a class must not get rows from both ids of a lesson, these columns say whose a row is. */
 const ONE_PER_LESSON: Record<string, string[]> = {
   saved_work: ['user_id', 'kind'],
   check_runs: ['class_id', 'user_id'],
   step_times: ['class_id', 'user_id'],
+  class_lessons: ['class_id'],
+  lesson_editions: ['class_id'],
 }
 
 /** [SC9] Gives everything that is recorded about a lesson its new id. `db` is a transaction. */

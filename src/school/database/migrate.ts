@@ -11,6 +11,7 @@ import { SIGN_IN } from './migrations/009-sign-in.ts'
 import { EXAM_EDITIONS } from './migrations/010-exam-editions.ts'
 import { PLATFORMS } from './migrations/011-platforms.ts'
 import { STEP_TIMES } from './migrations/012-step-times.ts'
+import { CLASS_LESSONS } from './migrations/013-class-lessons.ts'
 import type { Db } from './tables.ts'
 import { RECORDED_FACTS } from './migrations/007-recorded-facts.ts'
 import { HEALTH } from './migrations/008-operations.ts'
@@ -29,6 +30,7 @@ const MIGRATIONS: Record<string, readonly string[]> = {
   '010-exam-editions': EXAM_EDITIONS,
   '011-platforms': PLATFORMS,
   '012-step-times': STEP_TIMES,
+  '013-class-lessons': CLASS_LESSONS,
 }
 
 export const isKnownMigration = (name: string): boolean => Object.hasOwn(MIGRATIONS, name)

@@ -5,13 +5,15 @@ import type { AccountTables } from '../accounts/tables.ts'
 import type { BadgeTables } from '../badges/tables.ts'
 import type { ExamTables } from '../exams/tables.ts'
 import type { SavedWorkTable } from '../learner/tables.ts'
+import type { LessonTables } from '../lessons/tables.ts'
 import type { LtiTables } from '../lti/tables.ts'
 import type { TeachingTables } from '../teaching/tables.ts'
 import type { Json } from './json.ts'
 import type { GradeTables, ResultColumns } from '../grades/tables.ts'
 
 /** The schema that the migrations produce. */
-export interface Tables extends AccountTables, GradeTables, TeachingTables, ExamTables, BadgeTables, LtiTables {
+export interface Tables
+  extends AccountTables, GradeTables, TeachingTables, ExamTables, BadgeTables, LtiTables, LessonTables {
   /** One row: the course that the servers have, and when one of them last confirmed it. */
   served_course: { is_only: Generated<boolean>; digest: string; seen_at: Date }
   /** One row: when a health check last wrote, and when a grader last made progress. */
@@ -31,6 +33,8 @@ export interface Tables extends AccountTables, GradeTables, TeachingTables, Exam
     is_roster_only: Generated<boolean>
     hands_in_on_pass: Generated<boolean>
     holds_certificate: Generated<boolean>
+    /** It changes with the class's lessons, and is null as long as they are simply the course's. */
+    lessons_revision: string | null
     created_at: Date
   }
   members: {

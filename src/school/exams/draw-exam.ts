@@ -9,6 +9,7 @@ import { courseVersion, faultlineVersion } from '../../node/versions.ts'
 import { worldScript } from '../../publish/site/world-script.ts'
 import { explainedIn } from '../grades/standings.ts'
 import { HttpError, type Call } from '../http/route.ts'
+import { wholeOf } from '../lessons/class-view.ts'
 import type { SchoolCourse } from '../course/school-course.ts'
 import { newClock } from './clock.ts'
 import { drawable, examIn, keep, presentExam, type Kept } from './editions.ts'
@@ -32,10 +33,11 @@ export async function begin(call: Call<'member'>, lesson: string): Promise<strin
   const who = { class_id: inClass.id, user_id: caller.id, lesson }
   const graded = examIn(school, lesson)
   if (graded === undefined) throw new HttpError(422, 'The course has no such exam. Reload the page.')
-  const exam = await presentExam(school.course, graded)
+  const { course } = wholeOf(school)
+  const exam = await presentExam(course, graded)
   const { standing, written } = await explainedIn(school, inClass.id, caller.id, lesson)
   const attempts = standing.attemptsAllowed ?? Infinity
-  const versions = { faultline: await faultlineVersion(), course: await versionOf(school.course), edition: exam.id }
+  const versions = { faultline: await faultlineVersion(), course: await versionOf(course), edition: exam.id }
   return school.db.transaction().execute(async (db) => {
     // One candidate's requests take turns here, so that none of them can slip past the limit.
     await db.selectFrom('users').select('id').where('id', '=', who.user_id).forUpdate().execute()

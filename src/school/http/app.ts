@@ -3,6 +3,7 @@ import { bodyLimit } from 'hono/body-limit'
 import { routePath } from 'hono/route'
 import type { Refused } from '../../contract/school.ts'
 import { callerOf } from '../accounts/sessions.ts'
+import { schoolAtRevision } from '../lessons/class-view.ts'
 import { LIMITS } from '../limits.ts'
 import { isProbe } from '../ops/routes.ts'
 import type { School } from '../school.ts'
@@ -14,7 +15,7 @@ import { createRateLimit } from './rate-limit.ts'
 interface Environment {
   Bindings: { address: string }
   /** `delay`: the ms that the school has taken to admit the request. */
-  Variables: { admitted: Pick<Call, 'caller' | 'inClass'>; delay: number }
+  Variables: { admitted: Pick<Call, 'caller' | 'inClass' | 'school'>; delay: number }
 }
 
 export type App = Hono<Environment>
@@ -46,13 +47,15 @@ export function createApp(school: School, origin: string, routes: readonly Route
         const began = school.now()
         const caller = await callerOf(school, c.req.raw)
         await countRequest(caller, c.env.address)
-        c.set('admitted', { caller, inClass: await admit(school.db, access, caller, c.req.param()) })
+        const inClass = await admit(school.db, access, caller, c.req.param())
+        const own = inClass ? await schoolAtRevision(school, inClass.id, inClass.revision) : school
+        c.set('admitted', { caller, inClass, school: own })
         c.set('delay', school.now() - began)
         await next()
       },
       limitBody(limit),
       async (c) => {
-        const call = { school, origin, params: c.req.param(), body: body && (await bodyOf(c, body)) }
+        const call = { origin, params: c.req.param(), body: body && (await bodyOf(c, body)) }
         const arrivedAt = school.now() - c.get('delay')
         const result = await handle({
           ...call,

@@ -19,6 +19,7 @@ export interface Caller {
 }
 
 export interface Call<Who extends Access = Access, Body = unknown> {
+  /** [SC100] For a route within a class, its course and its syllabus are that class's. */
   school: School
   /** The school's public address, without a path. */
   origin: string

@@ -33,6 +33,7 @@ async function classesKeeping(db: Db, user: string): Promise<{ id: string; name:
       union select class_id from decisions where user_id = ${user} or author_id = ${user}
       union select class_id from policies where author_id = ${user}
       union select class_id from regrades where author_id = ${user}
+      union select class_id from lesson_editions where author_id = ${user} and number is not null
     ) order by created_at, name`.execute(db)
   return rows
 }
@@ -64,6 +65,8 @@ async function deleteAccount(school: School, db: Db, user: string): Promise<void
   await refuseLastOwner(db, user)
   // Nothing can be handed in from here on.
   await db.selectFrom('users').select('id').where('id', '=', user).forUpdate().execute()
+  // [SC108] What they have published is the class's.
+  await db.deleteFrom('lesson_editions').where('author_id', '=', user).where('number', 'is', null).execute()
   const keeping = (await classesKeeping(db, user)).map(({ id }) => id)
   const isElsewhere = sql<boolean>`user_id = ${user} and class_id <> all(${keeping}::uuid[])`
   await db.deleteFrom('roster_entries').where(isElsewhere).where('is_from_platform', '=', true).execute()

@@ -9,6 +9,7 @@ import {
   type WorkKinds,
 } from '../../contract/school-learner.ts'
 import { notFound, route, type Call } from '../http/route.ts'
+import { isInAClassOf } from '../lessons/for-learners.ts'
 import { shownToLearner } from '../submissions/result-for-learner.ts'
 import { DELETION_ROUTES } from './deletion.ts'
 import { personalData } from './personal-data.ts'
@@ -17,9 +18,9 @@ import { changesSince, saveWork } from './saved-work.ts'
 const revision = z.int().check(z.minimum(0))
 const revisions = z.record(z.string(), revision)
 
-function lessonIn({ school, params }: Call<'signed-in'>): string {
+async function lessonIn({ school, params, caller }: Call<'signed-in'>): Promise<string> {
   const id = `${params['part']}/${params['lesson']}`
-  if (!school.course.lessons.has(id)) throw notFound('lesson')
+  if (!school.course.lessons.has(id) && !(await isInAClassOf(school.db, caller, id))) throw notFound('lesson')
   return id
 }
 
@@ -30,7 +31,8 @@ const saving = (kind: WorkKind, value: z.ZodMiniType<WorkKinds[WorkKind]>) =>
     access: 'signed-in',
     limit: WORK_LIMITS.lesson,
     body: z.object({ follows: revision, value }),
-    handle: async (call) => saveWork(call.school, { user_id: call.caller.id, kind, lesson: lessonIn(call) }, call.body),
+    handle: async (call) =>
+      saveWork(call.school, { user_id: call.caller.id, kind, lesson: await lessonIn(call) }, call.body),
   })
 
 /** What belongs to an account. No path names a user: each route works on the caller's own rows. */
@@ -53,7 +55,7 @@ export const LEARNER_ROUTES = [
         .selectFrom('submissions')
         .select(['id', 'class_id', 'lesson', 'at', 'grade'])
         .where('user_id', '=', call.caller.id)
-        .where('lesson', '=', lessonIn(call))
+        .where('lesson', '=', await lessonIn(call))
         .orderBy('at', 'desc')
         .limit(WORK_LIMITS.listed)
         .execute()

@@ -2,6 +2,7 @@ import * as z from 'zod/mini'
 import { currentIdOf } from '../course/syllabus.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
+import { schoolOfClass } from '../lessons/class-view.ts'
 import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { lock } from '../database/lock.ts'
@@ -75,10 +76,11 @@ async function matchColumns(school: School, db: Db, link: Link, items: z.infer<t
   await lockColumns(db, link.classId)
   const columns = await columnsOf(db, link.classId).execute()
   const known = new Set(columns.map(({ url }) => withoutHost(url)))
+  const { syllabus } = await schoolOfClass(school, link.classId, db)
   for (const { id, resourceId } of items) {
-    const lesson = currentIdOf(school.syllabus, resourceId ?? '')
+    const lesson = currentIdOf(syllabus, resourceId ?? '')
     // A launch says which lesson an activity really opens, so a known column stays as it is.
-    if (school.syllabus.has(lesson) && !known.has(withoutHost(id))) await setColumn(school, db, link, id, lesson)
+    if (syllabus.has(lesson) && !known.has(withoutHost(id))) await setColumn(school, db, link, id, lesson)
   }
   const listed = new Set(items.map(({ id }) => withoutHost(id)))
   for (const { id, url, lesson, platform_id } of columns) {

@@ -53,7 +53,7 @@ async function createClass({ now }: School, db: Db, { realm, id: context, title 
   return id
 }
 
-/** [SC82] Gives the class of a copied course the rules of the original's, unless it has rules or work of its own. */
+/** [SC82] Gives the class of a copied course the rules of the original's, unless it has rules, lessons or work of its own. */
 async function inheritRules(school: School, db: Db, to: string, { realm, history, startsAt }: Course): Promise<void> {
   const earlier = await db
     .selectFrom('lti_courses')
@@ -64,7 +64,7 @@ async function inheritRules(school: School, db: Db, to: string, { realm, history
     .execute()
   const [from] = earlier.sort((a, b) => history.indexOf(a.context) - history.indexOf(b.context))
   if (from === undefined) return
-  for (const table of ['policies', 'submissions', 'sittings'] as const)
+  for (const table of ['policies', 'submissions', 'sittings', 'class_lessons', 'lesson_editions'] as const)
     if (await db.selectFrom(table).select('class_id').where('class_id', '=', to).limit(1).executeTakeFirst()) return
   const days = startsAt && from.starts_at ? Math.max(0, Math.round((+startsAt - +from.starts_at) / DAY)) : 0
   const copying = copyRules(school, db, { from: from.class_id, to, days, timeZone: null, author: null })

@@ -1,19 +1,22 @@
 import * as z from 'zod/mini'
 import type { Choice, Chosen } from '../../contract/school-lti.ts'
+import type { Db } from '../database/tables.ts'
 import { HttpError, route } from '../http/route.ts'
+import { schoolOfClass } from '../lessons/class-view.ts'
 import { MINUTE } from '../limits.ts'
 import type { School } from '../school.ts'
 import { hashOf, newSecret } from '../secrets.ts'
 import { COURSE_PARAMETERS } from './courses.ts'
 import { signed } from './key.ts'
 import { CLAIM, LINKING_CLAIM, refusedLaunch, type Message } from './message.ts'
-import { platformOf } from './platforms.ts'
+import { platformOf, realmOf } from './platforms.ts'
 import { buildsCourse } from './roles.ts'
 import { refuseOtherSite } from './services.ts'
 import type { Platform } from './tables.ts'
 
 /** [SC43] Begins deep linking. It needs no account: the ticket is good only for one response to this request. */
-export async function offerLessons({ db, now, course }: School, platform: Platform, message: Message): Promise<Choice> {
+export async function offerLessons(school: School, platform: Platform, message: Message): Promise<Choice> {
+  const { db, now } = school
   const settings = message.deep_linking_settings
   if (!buildsCourse(message.roles))
     throw new HttpError(403, 'Only an instructor, an assistant, a designer or an administrator can choose lessons.')
@@ -21,14 +24,29 @@ export async function offerLessons({ db, now, course }: School, platform: Platfo
   const returnUrl = settings.deep_link_return_url
   refuseOtherSite(platform, returnUrl, 400)
   const [ticket, isMultiple] = [newSecret(), String(settings.accept_multiple) === 'true']
-  const request = JSON.stringify({ deployment: message.deployment_id, returnUrl, isMultiple, data: settings.data })
+  const classId = await classFor(db, platform, message)
+  const request = JSON.stringify({
+    deployment: message.deployment_id,
+    returnUrl,
+    isMultiple,
+    data: settings.data,
+    classId,
+  })
   await db.deleteFrom('lti_choices').where('expires_at', '<=', new Date(now())).execute()
   await db
     .insertInto('lti_choices')
     .values({ hash: hashOf(ticket), platform_id: platform.id, request, expires_at: new Date(now() + 60 * MINUTE) })
     .execute()
+  const { course } = classId === undefined ? school : await schoolOfClass(school, classId)
   const lessons = [...course.lessons].map(([id, { lesson }]) => ({ id, title: lesson.title }))
   return { ticket, isMultiple, lessons }
+}
+
+/** The class of the platform's course, if it has one yet. */
+async function classFor(db: Db, platform: Platform, { context }: Message): Promise<string | undefined> {
+  if (context === undefined) return undefined
+  const all = db.selectFrom('lti_courses').select('class_id').where('realm', '=', realmOf(platform))
+  return (await all.where('context', '=', context.id).executeTakeFirst())?.class_id
 }
 
 function itemFor({ syllabus }: School, id: string): object {
@@ -47,7 +65,10 @@ export const CHOICE_ROUTE = route({
   async handle({ school, origin, body }): Promise<Chosen> {
     const link = { type: 'ltiResourceLink', url: `${origin}/lti/launch` }
     const home = { ...link, title: school.course.title || 'Faultline', custom: COURSE_PARAMETERS }
-    const lessons = body.lessons.map((id) => ({ ...link, ...itemFor(school, id) }))
+    const waiting = school.db.selectFrom('lti_choices').select('request').where('hash', '=', hashOf(body.ticket))
+    const classId = (await waiting.executeTakeFirst())?.request.classId
+    const own = classId === undefined ? school : await schoolOfClass(school, classId)
+    const lessons = body.lessons.map((id) => ({ ...link, ...itemFor(own, id) }))
     const items = body.hasHome ? [home, ...lessons] : lessons
     if (items.length === 0) throw new HttpError(422, 'Choose a lesson.')
     const choice = await school.db

@@ -1,5 +1,6 @@
 import { explainedIn } from '../grades/standings.ts'
 import { HttpError } from '../http/route.ts'
+import { schoolOfClass } from '../lessons/class-view.ts'
 import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { readColumns } from './columns.ts'
@@ -50,9 +51,10 @@ export async function sendScore(school: School, { column, user }: Jobs['passback
   // If the grade changes meanwhile, it has to stay waiting for its own job.
   const unchanged = row.where('revision', '=', last.revision)
   try {
-    if (!school.syllabus.has(last.lesson))
+    const own = await schoolOfClass(school, last.class_id)
+    if (!own.syllabus.has(last.lesson))
       throw new HttpError(404, 'The course no longer has this lesson. Delete its activity, or choose another for it.')
-    const score = scoreOf((await explainedIn(school, last.class_id, user, last.lesson)).standing)
+    const score = scoreOf((await explainedIn(own, last.class_id, user, last.lesson)).standing)
     const { figure, comment, handedIn } = score
     const sent = figure && `${figure.scoreGiven}/${figure.scoreMaximum}`
     const isNew = handedIn !== null && (last.handed_in === null || handedIn > last.handed_in)

@@ -3,6 +3,7 @@ import { signIn } from '../accounts/sessions.ts'
 import { currentIdOf } from '../course/syllabus.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { HttpError } from '../http/route.ts'
+import { schoolOfClass } from '../lessons/class-view.ts'
 import type { School } from '../school.ts'
 import { learnColumns } from './columns.ts'
 import { announceCopy, classOf, readCourseParameters } from './courses.ts'
@@ -19,13 +20,17 @@ export async function enter(school: School, platform: Platform, message: Message
   if (context === undefined) throw refusedLaunch('it does not come from a course')
   if (role === undefined && !buildsCourse(roles))
     throw new HttpError(403, 'Only the learners and the staff of this course can open this.')
-  const lesson = custom.lesson ? school.course.lessons.get(currentIdOf(school.syllabus, custom.lesson))?.lesson : null
-  if (lesson === undefined)
-    throw new HttpError(404, 'The school no longer has this activity’s lesson. Ask your instructor to choose it again.')
   const realm = realmOf(platform)
   return school.db.transaction().execute(async (db) => {
     const course = { realm, id: context.id, title: context.title, ...readCourseParameters(custom) }
     const classId = await classOf(school, db, course)
+    const own = await schoolOfClass(school, classId, db)
+    const lesson = custom.lesson ? own.course.lessons.get(currentIdOf(own.syllabus, custom.lesson))?.lesson : null
+    if (lesson === undefined)
+      throw new HttpError(
+        404,
+        'The school no longer has this activity’s lesson. Ask your instructor to choose it again.',
+      )
     if (namesroleservice) {
       const roster = { platform_id: platform.id, roster_url: namesroleservice.context_memberships_url }
       await db.updateTable('lti_courses').set(roster).where('class_id', '=', classId).execute()

@@ -32,7 +32,7 @@ export interface LtiTables {
   lti_choices: {
     hash: string
     platform_id: string
-    request: Json<{ deployment: string; returnUrl: string; isMultiple: boolean; data?: unknown }>
+    request: Json<{ deployment: string; returnUrl: string; isMultiple: boolean; data?: unknown; classId?: string }>
     expires_at: Date
   }
   lti_identities: { user_id: string; realm: string; subject: string }

@@ -1,7 +1,10 @@
 import { GRADED_RUNS } from '../../contract/grade.ts'
 import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
-import { gradeKey, Grader, variantFor, type Grade } from '../../grading/grader.ts'
+import { gradeKey, Grader, variantFor, type Grade, type GradedLesson } from '../../grading/grader.ts'
 import { gradedExamOf } from '../exams/graded-exam.ts'
+import { lessonsOfClass, schoolOfClass } from '../lessons/class-view.ts'
+import { earlierEditionsIn } from '../lessons/earlier.ts'
+import { proveUpload } from '../lessons/proving.ts'
 import { GRACE_MS } from '../limits.ts'
 import { asProgress } from '../ops/health.ts'
 import { courseDigest, isServed } from '../ops/served-course.ts'
@@ -23,8 +26,13 @@ export interface GradingOptions {
 
 /** After so many failures of the machine, a submission is returned without a grade. The queue allows more attempts. */
 const MOST_RETRIES = 12
+/** The same for a proof, which takes much longer. */
+const MOST_PROOFS = 4
 
-/** [SC3] Grades submissions from the queue, each in the sandbox of `faultline grade`. Returns a function that stops. */
+/**
+ * [SC3] Grades submissions from the queue, each in the sandbox of `faultline grade`. Beside them it proves one upload at a
+ * time, so that no learner waits for that. Returns a function that stops.
+ */
 export async function startGrading(school: School, options: GradingOptions): Promise<() => Promise<void>> {
   const { boss } = school.queue
   const stopped = new AbortController()
@@ -43,10 +51,16 @@ export async function startGrading(school: School, options: GradingOptions): Pro
       boss.notifyWorker(worker)
     })
   }
+  const proving = { pollingIntervalSeconds: 1, includeMetadata: true } as const
+  await boss.work<Jobs['prove'], void, typeof proving>('prove', proving, async ([job]) => {
+    if (!(await isServed(school.db, digest))) throw new Error('the server has another course')
+    const attempt = { ended: AbortSignal.any([stopped.signal, job!.signal]), isLast: job!.retryCount >= MOST_PROOFS }
+    await proveUpload(school, job!.data, { ...options, ...attempt })
+  })
   // [SC57] What is not graded in time goes back to the queue.
   return async () => {
     const late = setTimeout(() => stopped.abort(), GRACE_MS)
-    await boss.offWork('grade', { wait: true })
+    await Promise.all(['grade', 'prove'].map((name) => boss.offWork(name, { wait: true })))
     clearTimeout(late)
     for (const grader of graders) grader.dispose()
   }
@@ -64,19 +78,21 @@ export async function gradeSubmission(
   grader: Grader,
   attempt: Attempt,
 ): Promise<void> {
-  const { db, course, log } = school
+  const { db, log } = school
   const { submission: id, regrade } = job
   const submission = await db.selectFrom('submissions').selectAll().where('id', '=', id).executeTakeFirst()
   // It has been erased, its regrade was discarded, or an earlier attempt got further than the queue knows.
   if (submission === undefined) return
   if (regrade === undefined ? submission.key !== null : !(await awaitsRegrade(db, regrade, id))) return
   const exam = await gradedExamOf(school, submission, regrade !== undefined)
-  const lesson = exam?.graded ?? course.lessons.get(submission.lesson)
+  const ofClass = await schoolOfClass(school, submission.class_id)
+  const lesson = exam?.graded ?? (await lessonOf(ofClass, submission.class_id, submission.lesson))
   const { seconds, randomRuns = GRADED_RUNS, ended } = attempt
   let [key, grade] = ['', ungraded(`the course no longer has the lesson ${submission.lesson}`)]
   if (lesson !== undefined) {
     const graded = variantFor(lesson, submission.files)
-    const files = withCurrentStarter(graded, submission.files)
+    const earlier = ofClass.whole && (await earlierEditionsIn(school, submission.class_id, submission.lesson))
+    const files = withCurrentStarter(earlier ? { ...graded, earlier } : graded, submission.files)
     key = gradeKey(graded, files, '', randomRuns)
     try {
       grade = (await knownGrade(school, key)) ?? (await grader.grade(graded, files, '', { seconds, randomRuns, ended }))
@@ -89,6 +105,12 @@ export async function gradeSubmission(
   const checks = exam?.checks ?? (lesson === undefined ? '' : checksDigestOf(lesson))
   if (regrade === undefined) await recordGrade(school, id, key, grade, checks)
   else await recordRegrade(db, regrade, submission, { key, grade, checks })
+}
+
+/** [SC106] What was handed in before its lesson was withdrawn still gets its grade. */
+async function lessonOf(school: School, class_id: string, lesson: string): Promise<GradedLesson | undefined> {
+  if (school.whole === undefined) return school.course.lessons.get(lesson)
+  return (await lessonsOfClass(school, class_id)).find(({ id, lacksWorld }) => id === lesson && !lacksWorld)?.graded
 }
 
 /** The same files get the same grade. One that depended on the machine or its speed is not reused. */

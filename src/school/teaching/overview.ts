@@ -55,7 +55,10 @@ export const OVERVIEW_ROUTE = route({
       learners: live.rows.length,
       attention: await attentionFor(school, inClass.id, live, tallies),
       totals: distributionOf(totals.map(({ total, outOf }) => total / outOf)),
-      lessons: tallies.map(({ summary }) => summary),
+      lessons: tallies.map(({ summary }) => {
+        const part = school.whole && school.course.lessons.get(summary.lesson)?.lesson.part
+        return part ? { ...summary, part: { id: part.id, title: part.title } } : summary
+      }),
       stuck: stuckAmong(failing, FEW),
       stuckCount: failing.length,
       mistakes: mistakesAmong(failing).map((one) => ({

@@ -26,6 +26,7 @@ const NOT_IN_BACKUP: Record<string, string> = {
   'faultline:cmi5-visit': 'the visit to the learning platform, which ends with the tab',
   'faultline:school-session': 'a secret: it signs its holder in',
   'faultline:school-class': 'the class in which this browser last worked; the next launch chooses it again',
+  'faultline:class-lessons': 'a cache: the lists of a school’s classes, for when it cannot be reached',
   'faultline:backups': 'when this browser last made a backup',
   'faultline:out-of-memory': 'a fact about this browser',
   'faultline:running-tab': 'removed when the tab closes',

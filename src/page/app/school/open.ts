@@ -1,5 +1,11 @@
+import { cards } from 'virtual:lessons'
+import type { ClassCard } from '../../../contract/school-lessons.ts'
+import { isRecord } from '../../../lib/is-record.ts'
+import { pageTimers } from '../../stores/index.ts'
 import { attempt, readJson } from '../../stores/persist/storage.ts'
+import { openClassCourse } from '../../stores/school/class-course.ts'
 import { createSchoolClient, type SchoolClient, type Session } from '../../stores/school/client.ts'
+import { endEarlyText, isEarlyTextOf } from '../../ui/early/early-text.ts'
 
 const KEY = 'faultline:school-session'
 
@@ -28,8 +34,21 @@ function classOfTab(): string | null {
   return id
 }
 
-/** Connects to the school that serves this page. It does not wait for the network, so the page opens offline. */
-export function openSchool(): SchoolClient {
+/** The key has the account's id, so it is erased with the account. */
+function listsOf(account: string) {
+  const key = `faultline:class-lessons:${account}`
+  return {
+    read() {
+      const stored = readJson(key)
+      return (isRecord(stored) ? stored : {}) as Record<string, ClassCard[] | null>
+    },
+    write: (lists: unknown): boolean =>
+      attempt((storage) => (storage.setItem(key, JSON.stringify(lists)), true)) ?? false,
+  }
+}
+
+/** Connects to the school that serves this page. It waits only briefly for the network, so the page opens offline. */
+export async function openSchool(): Promise<SchoolClient> {
   const school = createSchoolClient({
     fetch: (path, init) => fetch(path, init),
     session: { read: storedSession, write: storeSession },
@@ -46,5 +65,10 @@ export function openSchool(): SchoolClient {
   school.refresh().catch(() => {
     /* The stored account serves until the school can be reached. */
   })
-  return school
+  const lists = listsOf(school.store.getState().account?.id ?? '')
+  const course = await openClassCourse(school, cards, location.hash.slice(1), { timers: pageTimers, lists })
+  // The text that appears first is the site's.
+  const isReplaced = (id: string): boolean => course.isOwn(id) || !course.cards.some((card) => card.id === id)
+  if (cards.some(({ id }) => isEarlyTextOf(id) && isReplaced(id))) endEarlyText()
+  return Object.assign(school, { course })
 }

@@ -28,7 +28,8 @@ interface Course {
 export async function openCertificates(course: Course, { verifier, ...others }: StorePorts): Promise<Certificates> {
   if (verifier === undefined) throw new Error('This page has no certificates.')
   const ports = { ...others, verifier }
-  const awards = awardsOf(course.title ?? '', course.cards, (await course.loadGlossary?.())?.objectives ?? {})
+  const cards = ports.school?.course?.ofSite ?? course.cards
+  const awards = awardsOf(course.title ?? '', cards, (await course.loadGlossary?.())?.objectives ?? {})
   return {
     awards,
     evidenceOf: (award, byLesson, holder) => evidenceOf(award, byLesson, holder, ports),

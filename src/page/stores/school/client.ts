@@ -1,4 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { Lesson, LessonCard } from '../../../contract/lesson.ts'
+import type { ShownLesson } from '../../../contract/school-lessons.ts'
 import type { Account, Refused, SignedIn } from '../../../contract/school.ts'
 import type { OutsideWorld } from '../../../contract/world.ts'
 
@@ -40,10 +42,29 @@ export interface SchoolPorts {
   restartAt(path: string): void
 }
 
+/** [SC103] The course as one class has it. A method returns undefined where the site's own lesson applies. */
+export interface ClassCourse {
+  cards: readonly LessonCard[]
+  /** Certificates follow these. */
+  ofSite: readonly LessonCard[]
+  /** Whether the class has its own edition of a lesson. */
+  isOwn(id: string): boolean
+  lessonOf(id: string): Promise<ShownLesson> | undefined
+  earlierEditionsOf(lesson: Lesson): Promise<Lesson[]> | undefined
+  /** The lesson of the site whose outside world a lesson has. */
+  worldOf(id: string): string
+  /**
+   * Asks whether a restart at this address would give the page other lessons, or another edition of `lesson`.
+   * `isKept`: it would do so even without the school.
+   */
+  changes(address: string, lesson?: string): Promise<{ isChanged: boolean; isKept: boolean }>
+}
+
 /** The page's connection to the school that serves it. */
 export interface SchoolClient {
   /** Runs the outside world of an exam that the school has dealt. */
   examWorld?(script: string): Promise<OutsideWorld>
+  course?: ClassCourse
   store: StoreApi<SchoolState>
   /** The user has said that this is a shared computer. */
   isShared: boolean

@@ -8,7 +8,7 @@ import styles from './LessonRow.module.css'
 
 /** A lesson in a list of lessons. */
 export function LessonRow({ card }: { card: LessonCard }) {
-  const aside = card.isOptional ? 'Optional' : card.isFurther && 'Further study'
+  const aside = card.isOfClass ? 'For your class' : card.isOptional ? 'Optional' : card.isFurther && 'Further study'
   const mark = useSchoolSlots().marks?.[card.id]
   return (
     <li>
@@ -20,7 +20,7 @@ export function LessonRow({ card }: { card: LessonCard }) {
           <span className={styles.lessonTitle}>
             {card.title} {aside && <small className={styles.further}>{aside}</small>}
           </span>
-          <span className={styles.summary}>{summaries[card.id]}</span>
+          <span className={styles.summary}>{card.summary || summaries[card.id]}</span>
           {mark?.note}
         </span>
         <span className={styles.facts}>

@@ -28,6 +28,7 @@ export interface LessonPosition {
   /** Counted among the `of` required lessons of its part, from 1. It is 0 for an optional lesson. */
   number: number
   of: number
+  isOfClass: boolean | undefined
   previous: LessonCard | undefined
   next: LessonCard | undefined
 }
@@ -35,8 +36,8 @@ export interface LessonPosition {
 /** Whether a lesson is the last of its part. The part's review comes next, unless the part has only this lesson. */
 export const isFollowedByReview = ({ number, of }: LessonPosition): boolean => number === of && number > 1
 
-export const placeText = ({ number, of }: LessonPosition): string =>
-  number === 0 ? 'Optional' : `Lesson ${number} of ${of}`
+export const placeText = ({ number, of, isOfClass }: LessonPosition): string =>
+  isOfClass ? 'For your class' : number === 0 ? 'Optional' : `Lesson ${number} of ${of}`
 
 /** Returns a lesson's place in the course; null if it is not in the course, such as a folder. */
 export function placeOf(cards: readonly LessonCard[], id: string): LessonPosition | null {
@@ -49,6 +50,7 @@ export function placeOf(cards: readonly LessonCard[], id: string): LessonPositio
     part,
     number: required.findIndex((card) => card.id === id) + 1,
     of: required.length,
+    isOfClass: ordered[at]!.isOfClass,
     previous: ordered[at - 1],
     next: ordered[at + 1],
   }

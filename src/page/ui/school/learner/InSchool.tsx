@@ -13,6 +13,7 @@ import { timeText } from './grade-text.ts'
 import HandIn from './HandIn.tsx'
 import { LessonRules } from './LessonRules.tsx'
 import { marksOf, officialStores, unsentIn } from './official.tsx'
+import { useClassLessons } from './use-class-lessons.ts'
 import { StandingsContext, useIsLearner, useStandings } from './use-standings.ts'
 import { ABOUT_CHECK, whatIsSent } from './what-is-sent.ts'
 
@@ -31,6 +32,7 @@ export function InSchool({ children }: { children: ReactNode }) {
   const [location] = useLocation()
   const isList = LIST_OF_LESSONS.test(location)
   const lesson = LESSON.exec(location)?.[1]
+  useClassLessons(isList, lesson)
   useEffect(() => {
     if (!isList && lesson === undefined) return
     const reload = () => void store.getState().reload()

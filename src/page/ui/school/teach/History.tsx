@@ -18,6 +18,7 @@ const KINDS: Record<HistoryEntry['kind'], string> = {
   regrade: 'Regrade',
   correction: 'Correction',
   course: 'Course',
+  lesson: 'Lesson',
   member: 'Member',
   class: 'Class',
   exam: 'Exam',

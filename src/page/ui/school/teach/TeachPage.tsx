@@ -13,6 +13,7 @@ import { Loading, Stale } from './controls.tsx'
 import { Dates } from './dates/Dates.tsx'
 import { Grades } from './grades/Grades.tsx'
 import { ClassHistory } from './History.tsx'
+import { Lessons } from './lessons/Lessons.tsx'
 import { Overview } from './overview/Overview.tsx'
 import { People } from './people/People.tsx'
 import { Settings } from './Settings.tsx'
@@ -74,6 +75,7 @@ function useTabs(classId: string, tab: string | undefined): TabItem[] {
   return [
     { id: 'overview', title: 'Overview', content: <Overview /> },
     { id: 'grades', title: 'Grades', content: <Grades /> },
+    { id: 'lessons', title: 'Lessons', content: <Lessons /> },
     { id: 'dates', title: 'Dates', extra: unsaved, content: <Dates /> },
     { id: 'people', title: 'People', content: <People /> },
     ...(hasExam ? [{ id: 'exams', title: 'Exams', content: <Sittings classId={classId} /> }] : []),

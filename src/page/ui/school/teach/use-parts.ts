@@ -15,8 +15,8 @@ const ADDED = { id: '/added', title: 'New in the course' }
 /** The class's lessons by part. */
 export function useParts(): Part[] {
   const { cards } = useAppStores()
-  const partOf = ({ lesson, isRetired }: LessonSummary) =>
-    isRetired ? RETIRED : (cards.find(({ id }) => id === lesson)?.part ?? ADDED)
+  const partOf = ({ lesson, isRetired, part }: LessonSummary) =>
+    isRetired ? RETIRED : (part ?? cards.find(({ id }) => id === lesson)?.part ?? ADDED)
   const groups = Map.groupBy(useClass().overview.lessons, (lesson) => partOf(lesson).id)
   return [...groups].map(([id, lessons]) => ({ id, title: partOf(lessons[0]!).title, lessons }))
 }

@@ -47,16 +47,15 @@ export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; on
           {passedOnly > 0 && <Button onPress={showPassed}>See the {passedOnly} who passed without handing in</Button>}
         </div>
         {isRetired ? (
-          <p>This lesson has left the course. Its grades stay, but its work can no longer be regraded or compared.</p>
+          <p>
+            This lesson has left the course, or was withdrawn. Its grades stay, but its work can no longer be regraded
+            or compared.
+          </p>
         ) : (
           <Regrading classId={classId} isInstructor={isInstructor} summary={summary} onChange={onChange} />
         )}
-        {!isRetired && card !== undefined && !card.isSitting && (
-          <>
-            <Similar lesson={lesson} />
-            <StepTimes lesson={lesson} minutes={card.minutes} />
-          </>
-        )}
+        {!isRetired && (card ?? summary.part) && !card?.isSitting && <Similar lesson={lesson} />}
+        {!isRetired && card !== undefined && !card.isSitting && <StepTimes lesson={lesson} minutes={card.minutes} />}
       </div>
     </Dialog>
   )

@@ -1,0 +1,87 @@
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import type { ClassLessons, ListedLesson } from '../../../../../contract/school-lessons.ts'
+import { Badge, Button } from '../../../design/index.ts'
+import { Problem } from '../../parts.tsx'
+import { useSchool } from '../../use-school.ts'
+import { correctionAddress } from '../addresses.ts'
+import { Confirm } from '../Confirm.tsx'
+import { ReasonField } from '../controls.tsx'
+import common from '../teach.module.css'
+import { timeText } from '../times.ts'
+import { useClass } from '../use-class.ts'
+import { listed } from '../words.ts'
+import { EditionsDialog } from './EditionsDialog.tsx'
+import { PlaceField, placeIn } from './PlaceField.tsx'
+
+interface RowProps {
+  lesson: ListedLesson
+  list: ClassLessons
+  onChange(): void
+}
+
+/** [SC106] One lesson of a class, with all that can be done to it. */
+export function LessonRow({ lesson, list, onChange }: RowProps) {
+  const { id, title, edition, isAdded, isSitting, isWithdrawn, problem, changed } = lesson
+  const school = useSchool()
+  const { id: classId, path: ofClass, isInstructor } = useClass()
+  const [, goTo] = useLocation()
+  const [hasDialog, setDialog] = useState(false)
+  const change = (method: string, what: string, body?: unknown) =>
+    school.request(method, `${ofClass}/lessons/${id}/${what}`, body).finally(onChange)
+  const which = edition === 0 ? 'The course’s edition' : `Edition ${edition}`
+  return (
+    <li>
+      <div>
+        <b>{title}</b> {edition > 0 && <Badge>{isAdded ? 'Added' : 'Corrected'}</Badge>}{' '}
+        {isWithdrawn && <Badge meaning="degraded">Withdrawn</Badge>}
+        {changed && <p className={common.soft}>{listed(which, changed.by ?? false, timeText(changed.at))}</p>}
+        <Problem text={problem} />
+      </div>
+      <div className={common.end}>
+        {changed && (
+          <Button size="sm" aria-label={`Editions of ${title}`} onPress={() => setDialog(true)}>
+            Editions
+          </Button>
+        )}
+        {isInstructor && !isSitting && (
+          <Button size="sm" aria-label={`Correct ${title}`} onPress={() => goTo(correctionAddress(classId, id))}>
+            Correct
+          </Button>
+        )}
+        {isInstructor && (
+          <>
+            <Confirm
+              opener="Move"
+              label={`Move ${title}`}
+              title={`Move “${title}”`}
+              button="Move it"
+              fields={<PlaceField list={list} moved={lesson} />}
+              onConfirm={(values) => change('PUT', 'place', placeIn(values))}
+            >
+              {isAdded ? 'It can go into any part.' : 'A lesson of the course stays in its part.'} Its dates do not
+              change.
+            </Confirm>
+            {/* One button in both states, so that it keeps the focus. */}
+            <Confirm
+              opener={isWithdrawn ? 'Restore' : 'Withdraw'}
+              label={`${isWithdrawn ? 'Restore' : 'Withdraw'} ${title}`}
+              title={`${isWithdrawn ? 'Restore' : 'Withdraw'} “${title}”?`}
+              button={isWithdrawn ? 'Restore it' : 'Withdraw it'}
+              fields={!isWithdrawn && <ReasonField />}
+              onConfirm={({ reason }) =>
+                isWithdrawn ? change('DELETE', 'withdrawal') : change('PUT', 'withdrawal', { reason })
+              }
+            >
+              {isWithdrawn
+                ? 'Learners get it back, with their work and their grades.'
+                : 'Learners can no longer open it or hand it in. Their grades and their work stay, and you can restore it.'}
+              {!isWithdrawn && !isAdded && ' A badge or certificate that requires it still does.'}
+            </Confirm>
+          </>
+        )}
+      </div>
+      {hasDialog && <EditionsDialog lesson={lesson} onChange={onChange} onClose={() => setDialog(false)} />}
+    </li>
+  )
+}

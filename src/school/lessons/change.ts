@@ -1,0 +1,131 @@
+import type { LessonChange, Place } from '../../contract/school-lessons.ts'
+import { personOf } from '../classes/learners.ts'
+import { lockClass } from '../classes/roster.ts'
+import { describeChange, UNUSED, usageOf } from '../course/describe.ts'
+import type { SyllabusEntry } from '../course/entry.ts'
+import { changesIn, changeText } from '../course/grade-changes.ts'
+import type { Db } from '../database/tables.ts'
+import { standingsChanged } from '../grades/changes.ts'
+import { gradesOf } from '../grades/class-grades.ts'
+import { recordEvents, type ClassEvent } from '../grades/events.ts'
+import { HttpError, type Call } from '../http/route.ts'
+import type { School } from '../school.ts'
+import { lessonsChanged, lessonsOfClass, schoolOfClass, wholeOf, type ClassLesson } from './class-view.ts'
+import { entryOfEdition, gradedEdition, lenderOf } from './graded-edition.ts'
+import type { Built } from './tables.ts'
+
+type ByInstructor = Pick<Call<'instructor'>, 'school' | 'inClass' | 'caller'>
+
+/** Changes a class's lessons in a transaction. Its instructors take turns, and each gets the lessons as they are then. */
+export const changing = <T>(
+  { school, inClass }: ByInstructor,
+  change: (db: Db, lessons: ClassLesson[]) => Promise<T>,
+): Promise<T> =>
+  school.db.transaction().execute(async (db) => {
+    await lockClass(db, inClass.id)
+    const result = await change(db, await lessonsOfClass(school, inClass.id, db))
+    await lessonsChanged(db, inClass.id)
+    return result
+  })
+
+type Columns = Partial<{
+  edition_id: string | null
+  author_id: string
+  at: Date
+  part: string
+  position: number
+  is_withdrawn: boolean
+}>
+
+export const setLesson = (db: Db, class_id: string, lesson: string, columns: Columns): Promise<unknown> =>
+  db
+    .insertInto('class_lessons')
+    .values({ class_id, lesson, ...columns })
+    .onConflict((known) => known.columns(['class_id', 'lesson']).doUpdateSet(columns))
+    .execute()
+
+/** [SC5] Adds to the class's history what an instructor has done with a lesson. */
+export const record = ({ school, inClass, caller }: ByInstructor, db: Db, lesson: string, text: string, reason = '') =>
+  recordEvents(db, school.now(), [{ class_id: inClass.id, lesson, kind: 'lesson', text, author_id: caller.id, reason }])
+
+/** [SC106] Puts a lesson, which may be new, in its place. Returns where that is, in words. */
+export async function place(db: Db, classId: string, lessons: ClassLesson[], id: string, to: Place): Promise<string> {
+  const inPart = lessons.filter(({ part }) => part.id === to.part)
+  const others = inPart.filter((one) => one.id !== id)
+  const before = others.find((one) => one.id === to.after)
+  if (inPart.length === 0 || (to.after !== null && before === undefined))
+    throw new HttpError(422, 'The class no longer has this place. Reload the page, and choose another.')
+  const ids = others.map((one) => one.id).toSpliced(before ? others.indexOf(before) + 1 : 0, 0, id)
+  for (const [position, lesson] of ids.entries()) await setLesson(db, classId, lesson, { part: to.part, position })
+  // PostgreSQL cannot keep a NUL in text.
+  return (before ? `after “${before.entry.title}”` : `first in “${inPart[0]!.part.title}”`).replaceAll('\0', '')
+}
+
+/** [SC104] Refuses a change whose author has not begun with the edition that the class has now. */
+export async function refuseStale(db: Db, classId: string, current: ClassLesson | undefined, basedOn: number | null) {
+  if (current === undefined || (current.edition?.number ?? 0) === basedOn) return
+  const last = await db
+    .selectFrom('class_lessons')
+    .leftJoin('users', 'users.id', 'author_id')
+    .select(['name', 'at'])
+    .where((is) => is.and({ class_id: classId, lesson: current.id }))
+    .executeTakeFirst()
+  const when = last?.at?.toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' })
+  const what = when
+    ? `${last!.name ?? 'Somebody'} changed “${current.entry.title}” on ${when} UTC`
+    : `The course has “${current.entry.title}” in this folder`
+  throw new HttpError(409, `${what}, and you did not begin with that edition. Nothing was changed: open it first.`)
+}
+
+/** What a class's syllabus would say of a lesson with this edition; with the course's own if `built` is null. */
+function entryWith(school: School, id: string, built: Built | null): SyllabusEntry {
+  const whole = wholeOf(school)
+  if (built === null) return whole.syllabus.get(id)!
+  if (built.worldOf !== undefined && lenderOf(whole, built) === undefined)
+    throw new HttpError(422, `This edition needs the world.ts of ${built.worldOf}, which the course no longer has.`)
+  const graded = gradedEdition(whole, built, { id, part: built.variants[0]!.lesson.part, order: 0 })
+  return entryOfEdition(whole, graded, built.pointsMax)
+}
+
+/** [SC102] What it does to a class if this edition becomes the current one. In a transaction, give that as `db`. */
+export async function changeTo(school: School, db: Db, classId: string, id: string, built: Built | null) {
+  const next = entryWith(school, id, built)
+  const old = (await schoolOfClass(school, classId, db)).syllabus.get(id)
+  if (old === undefined)
+    return { next, title: next.title, sentences: ['The class gets a new lesson.'], grades: [], outdated: 0 }
+  const described = describeChange(old, next, (await usageOf(db, classId)).get(id) ?? UNUSED)
+  const grades = await changesIn(db, classId, [[old, next]])
+  const { rows } = await gradesOf(db, classId, [next])
+  return {
+    next,
+    title: next.title,
+    sentences: described.length > 0 ? described : ['Its checks, its points and learners’ work stay as they are.'],
+    grades: grades.map((one) => ({ learner: personOf(one.learner), change: changeText(one) })),
+    outdated: rows.filter(({ standings }) => standings[0]!.isOutdated).length,
+  } satisfies LessonChange & { next: SyllabusEntry }
+}
+
+/** [SC102] Gives a class an edition, and records what that changes. Returns how many grades then want a regrade. */
+export async function makeCurrent(
+  call: ByInstructor,
+  db: Db,
+  lesson: string,
+  edition: { id: string; built: Built } | null,
+  { text, reason }: { text: string; reason: string },
+): Promise<number> {
+  const { school, inClass, caller } = call
+  const [class_id, author_id] = [inClass.id, caller.id]
+  const { next, sentences, grades, outdated } = await changeTo(school, db, class_id, lesson, edition?.built ?? null)
+  const at = new Date(school.now())
+  await setLesson(db, class_id, lesson, { edition_id: edition?.id ?? null, author_id, at, is_withdrawn: false })
+  const previews = db.deleteFrom('regrades').where((is) => is.and({ class_id, lesson }))
+  await previews.where('applied_at', 'is', null).where('digest', '!=', next.digest).execute()
+  await record(call, db, lesson, [text, ...sentences].join(' '), reason)
+  const ofGrades = grades.map(({ learner, change }): ClassEvent => {
+    const why = { text: `The grade went ${change}.`, reason: 'The lesson has a new maximum.' }
+    return { class_id, user_id: learner.id, lesson, kind: 'lesson', author_id, ...why }
+  })
+  await recordEvents(db, school.now(), ofGrades)
+  if (grades.length > 0) await standingsChanged(school, db, { classId: class_id, lesson })
+  return outdated
+}

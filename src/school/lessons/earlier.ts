@@ -1,0 +1,27 @@
+import { editionOfLesson } from '../../contract/earlier-editions.ts'
+import type { EarlierEdition } from '../../contract/lesson.ts'
+import { WITHHELD_CHECKS } from '../../grading/grading-yaml.ts'
+import { LIMITS } from '../limits.ts'
+import type { School } from '../school.ts'
+import { wholeOf } from './class-view.ts'
+
+/**
+ * [SC103] The editions on which a class's work in a lesson may have begun, the latest first: the class's own, and then
+ * the course's. They have nothing that learners may not see.
+ */
+export async function earlierEditionsIn(school: School, classId: string, lesson: string): Promise<EarlierEdition[]> {
+  const own = await school.db
+    .selectFrom('lesson_editions')
+    .select('as_earlier')
+    .where((is) => is.and({ class_id: classId, lesson }))
+    .where('number', 'is not', null)
+    .orderBy('number', 'desc')
+    .limit(LIMITS.earlierEditions)
+    .execute()
+  const original = wholeOf(school).course.lessons.get(lesson)
+  const replaced = (original && own.length > 0 ? (original.variants ?? [original]) : []).map((graded) => {
+    const checks = Object.entries(graded.lesson.checks).filter(([file]) => !file.startsWith(WITHHELD_CHECKS))
+    return editionOfLesson({ ...graded.lesson, checks: Object.fromEntries(checks) })
+  })
+  return [...own.flatMap(({ as_earlier }) => as_earlier!), ...replaced, ...(original?.earlier ?? [])]
+}

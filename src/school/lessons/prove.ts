@@ -1,0 +1,170 @@
+import { once } from 'node:events'
+import { Worker } from 'node:worker_threads'
+import { checkLesson } from '../../authoring/check-lesson.ts'
+import { checkReviews } from '../../authoring/check-reviews.ts'
+import type { LessonHost } from '../../authoring/lesson-host.ts'
+import { mutantsInTurn } from '../../authoring/mutants-in-turn.ts'
+import type { VariantReport } from '../../authoring/variant-report.ts'
+import { labelOf } from '../../authoring/variants.ts'
+import { textOf } from '../../contract/files.ts'
+import type { SourceProblem } from '../../contract/lab.ts'
+import type { LessonFolder } from '../../contract/lesson-folder.ts'
+import type { LoadedLesson } from '../../contract/lesson.ts'
+import type { SandboxRuntime } from '../../contract/runtime.ts'
+import type { ProofRow } from '../../contract/school-lessons.ts'
+import { formatProblem, UsageError } from '../../contract/usage-error.ts'
+import { asRead } from '../../course/lesson/untrusted/read-folder.ts'
+import { Grader, secondsFor, type GradedLesson, type GradeLimits } from '../../grading/grader.ts'
+import { needsProof, proveWithheld } from '../../grading/withheld-proof.ts'
+import { messageOf } from '../../lib/error-message.ts'
+import { createProcessRuntime } from '../../node/sandbox/index.ts'
+import { SandboxPool } from '../../node/sandbox/pool.ts'
+import { LIMITS } from '../limits.ts'
+import type { School } from '../school.ts'
+import { gradedEdition } from './graded-edition.ts'
+import type { ReadUpload, UploadToRead } from './read-upload.ts'
+
+export interface ProofLimits extends GradeLimits {
+  givesWay?: boolean
+}
+
+export type Proved = ReadUpload & { pointsMax: number }
+
+export const failure = (name: string, summary: string, problems: string[]): ProofRow => ({
+  name,
+  ok: false,
+  summary,
+  problems,
+})
+
+/**
+ * [SC101] Proves a folder as `faultline check --withheld` does, and tells `onRow` of each result. Returns null if any is
+ * wrong. `added`: the lessons that the class has added. Throws if `limits.ended` ends it, or the machine fails.
+ */
+export async function prove(
+  school: School,
+  folder: LessonFolder,
+  added: string[],
+  limits: ProofLimits,
+  onRow: (row: ProofRow) => void,
+): Promise<Proved | null> {
+  let isRight = true
+  const tell = (row: ProofRow): void => {
+    isRight &&= row.ok
+    onRow(row)
+  }
+  const lessons = [...school.course.lessons.values()]
+  const original = school.course.lessons.get(folder.id)?.lesson
+  const { part } = original ?? lessons.at(-1)!.lesson
+  const worlds = lessons.filter(({ world }) => world !== null).map(({ lesson }) => lesson.id)
+  const corrects = original ? { hasGuards: original.guards !== undefined } : null
+  const read = await readInThread({ folder, course: school.course.folder, worlds, added, part, corrects }, limits.ended)
+  if ('problems' in read) {
+    tell(failure('the folder', 'has problems', read.problems.map(formatProblem)))
+    return null
+  }
+  const graded = gradedEdition(school, read.built, { id: folder.id, part, order: 0 })
+  await check(folder, read.loaded, graded, limits, tell)
+  const pointsMax = isRight ? await checkWithheld(graded, limits, tell) : 0
+  return isRight ? { ...read, pointsMax } : null
+}
+
+async function readInThread(
+  upload: UploadToRead,
+  ended: AbortSignal,
+): Promise<ReadUpload | { problems: SourceProblem[] }> {
+  const worker = new Worker(new URL('./reader-worker.ts', import.meta.url), {
+    workerData: upload,
+    resourceLimits: { maxOldGenerationSizeMb: 1024 },
+  })
+  const late = AbortSignal.timeout(LIMITS.secondsToRead * 1000)
+  try {
+    return (await once(worker, 'message', { signal: AbortSignal.any([ended, late]) }))[0] as ReadUpload
+  } catch (error) {
+    ended.throwIfAborted()
+    const message = `it could not be read: ${late.aborted ? `that takes over ${LIMITS.secondsToRead} s` : messageOf(error)}`
+    const help = 'Look for a very large diagram or block of code.'
+    return { problems: [{ file: 'lesson.md', line: 1, key: '', message, help }] }
+  } finally {
+    await worker.terminate()
+  }
+}
+
+async function check(
+  folder: LessonFolder,
+  loaded: LoadedLesson,
+  graded: GradedLesson,
+  limits: ProofLimits,
+  tell: (row: ProofRow) => void,
+): Promise<void> {
+  const givesWay = limits.givesWay ?? false
+  const pool = new SandboxPool(1, (onMemory) => createProcessRuntime({ onMemory, givesWay }))
+  const stop = (): void => pool.dispose()
+  limits.ended.addEventListener('abort', stop)
+  const files = asRead(folder.files)
+  const unchanging = () => Promise.reject(new Error('a proof changes no file'))
+  const host: LessonHost = {
+    id: folder.id,
+    world: graded.world,
+    pathOf: (file) => file,
+    read: async (file) => textOf(files, file) ?? '',
+    readAll: async () => files,
+    write: unchanging,
+    remove: unchanging,
+    load: async () => loaded,
+    withPackages: graded.withPackages!,
+    inSandbox: (task) => pool.run((runtime) => inTime(task, runtime, secondsFor(graded, limits), stop)),
+  }
+  const variants = loaded.variants ?? [loaded]
+  const report = ({ ok, summary, problems, ...variant }: VariantReport, suffix = ''): void =>
+    tell({ name: labelOf(variant) + suffix, ok, summary, problems })
+  try {
+    limits.ended.throwIfAborted()
+    for (const [i, one] of variants.entries()) {
+      const [own, suffix] = i === 0 ? [one, ''] : [mutantsInTurn(one, i, variants.length), `, variant ${i + 1}`]
+      await checkLesson(host, own, {}, (variant) => report(variant, suffix))
+    }
+    for (const review of checkReviews(host, loaded)) report(await review)
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    tell(failure('the folder', error.message, error.problems.map(formatProblem)))
+  } finally {
+    limits.ended.removeEventListener('abort', stop)
+    stop()
+  }
+  limits.ended.throwIfAborted()
+}
+
+/** Learners' work is stopped after as long, so the rest need not be tried. */
+async function inTime<T>(
+  task: (runtime: SandboxRuntime) => Promise<T>,
+  runtime: SandboxRuntime,
+  seconds: number,
+  stop: () => void,
+): Promise<T> {
+  const late = Promise.withResolvers<T>()
+  const timer = setTimeout(() => {
+    late.reject(new Error(`the checks were stopped after ${seconds} s, and the proof with them`))
+    stop()
+  }, seconds * 1000)
+  return Promise.race([task(runtime), late.promise]).finally(() => clearTimeout(timer))
+}
+
+/** Returns the lesson's maximum. */
+async function checkWithheld(whole: GradedLesson, limits: ProofLimits, tell: (row: ProofRow) => void): Promise<number> {
+  if (!needsProof(whole)) return whole.lesson.points
+  const [grader, maxima] = [new Grader(limits), [] as number[]]
+  try {
+    for (const [i, graded] of (whole.variants ?? [whole]).entries()) {
+      const { pointsMax, failures, isTransient } = await proveWithheld(grader, graded, limits)
+      if (isTransient) throw new Error(failures[0])
+      const name = `solution, withheld${i === 0 ? '' : `, variant ${i + 1}`}`
+      const summary = `passes the withheld checks and seeds too, ${pointsMax} points in all`
+      tell(failures.length > 0 ? failure(name, 'does not pass', failures) : { name, ok: true, summary, problems: [] })
+      maxima.push(pointsMax ?? 0)
+    }
+  } finally {
+    grader.dispose()
+  }
+  return maxima[0]!
+}

@@ -1,0 +1,126 @@
+import path from 'node:path'
+import { editionOfLesson } from '../../contract/earlier-editions.ts'
+import { textOf, textsOf, type Files } from '../../contract/files.ts'
+import type { SourceProblem } from '../../contract/lab.ts'
+import type { LessonFolder } from '../../contract/lesson-folder.ts'
+import type { EarlierEdition, Lesson, LoadedLesson } from '../../contract/lesson.ts'
+import type { ShownLesson } from '../../contract/school-lessons.ts'
+import { BUILT_IN } from '../../course/lesson/built-in.ts'
+import { textOfCourse } from '../../course/lesson/course-text.ts'
+import { readCourse, type Course } from '../../course/lesson/course.ts'
+import { filesWith } from '../../course/lesson/draw-variants.ts'
+import { readFront } from '../../course/lesson/frontmatter.ts'
+import { inCourseWith } from '../../course/lesson/guards.ts'
+import { withoutSolution } from '../../course/lesson/hide-solutions.ts'
+import { readFiles, readTemplates, targetsOf } from '../../course/lesson/load.ts'
+import { asRead, readUntrusted, type UntrustedLesson } from '../../course/lesson/untrusted/read-folder.ts'
+import { WITHHELD_CHECKS, withheldPathOf } from '../../grading/grading-yaml.ts'
+import { LIMITS } from '../limits.ts'
+import type { Built } from './tables.ts'
+
+export interface UploadToRead {
+  folder: LessonFolder
+  /** The folder of the school's course. */
+  course: string
+  /** The lessons of the course whose world.ts the school has loaded. */
+  worlds: string[]
+  /** The lessons that the class has added, to which the text may link. */
+  added: string[]
+  part: Lesson['part']
+  /** If it corrects a lesson of the course: whether that has guards. */
+  corrects: { hasGuards: boolean } | null
+}
+
+export interface ReadUpload {
+  loaded: LoadedLesson
+  built: Omit<Built, 'pointsMax'>
+  shown: ShownLesson
+  asEarlier: EarlierEdition[]
+}
+
+const problem = (file: string, message: string, help: string): SourceProblem => ({
+  file,
+  line: 1,
+  key: '',
+  message,
+  help,
+})
+
+/** [SC107] Reads an upload with the parser of every lesson. It reads only the course's files from disk, and runs no code. */
+export async function readUpload(given: UploadToRead): Promise<ReadUpload | { problems: SourceProblem[] }> {
+  const course = readCourse(given.course)
+  const { worldOf, ...loaded } = await parsed(given, course)
+  const problems = [...loaded.problems]
+  const withheld = asRead(given.folder.withheld, problems)
+  problems.push(...refusalsOf(loaded.lesson, withheld))
+  if (problems.length > 0) return { problems }
+
+  const all = loaded.variants ?? [loaded]
+  const variants = all.map(({ lesson, mutants, drawn }) => {
+    const more = Object.entries(textsOf(drawn ? filesWith(withheld, drawn) : withheld))
+    const checks = { ...lesson.checks, ...Object.fromEntries(more.map(([file, text]) => [withheldPathOf(file), text])) }
+    return { lesson: { ...lesson, checks, prose: [] }, mistakes: mutants.map(({ overlay }) => overlay) }
+  })
+  const stored = {
+    built: { variants, ...(worldOf !== undefined && { worldOf }) },
+    shown: shownOf(course, loaded),
+    asEarlier: all.map(({ lesson }) => editionOfLesson(lesson)),
+  }
+  if (JSON.stringify(stored).length <= LIMITS.builtLesson) return { loaded, ...stored }
+  const message = `with its variants, mutants and pictures written out, it has more than ${LIMITS.builtLesson / 1e6} MB`
+  return { problems: [problem('lesson.md', message, 'Make its largest files smaller, or draw fewer variants.')] }
+}
+
+async function parsed(
+  { folder, worlds, added, part, corrects }: UploadToRead,
+  course: Course,
+): Promise<UntrustedLesson> {
+  const placeOf = (id: string) => course.lessons.find((one) => one.id === id)
+  const filesOf = async (id: string): Promise<Files | undefined> => placeOf(id) && readFiles(placeOf(id)!.folder, [])
+  const original = corrects ? placeOf(folder.id) : undefined
+  const isBuiltIn = original?.isBuiltIn ?? false
+  const { lessons, library } = targetsOf(course, folder.id, isBuiltIn)
+  const scripts: Record<string, string> = {}
+  // Of several lessons with the same world.ts, a correction takes its own.
+  for (const id of worlds.toSorted((a, b) => Number(b === folder.id) - Number(a === folder.id))) {
+    const script = 'world.ts' in folder.files ? textOf((await filesOf(id)) ?? {}, 'world.ts') : undefined
+    if (script !== undefined) scripts[id] = script
+  }
+  const loaded = await readUntrusted(folder, {
+    part,
+    lessons: [...lessons, ...added],
+    library: { ...library, own: [...library.own, ...added] },
+    templates: await readTemplates(isBuiltIn ? [BUILT_IN] : [BUILT_IN, path.join(course.folder, '..')]),
+    worlds: scripts,
+    filesOf: original && filesOf,
+  })
+  if (!corrects) return loaded
+  // A corrected typo must change neither the scoring, nor a title that course.yaml has given.
+  const written = readFront(textOf((await filesOf(folder.id)) ?? {}, 'lesson.md') ?? '', 'lesson.md', []).data?.title
+  const asInCourse = ({ lesson, ...rest }: LoadedLesson): LoadedLesson => {
+    const title = (lesson.title === written && original?.title) || lesson.title
+    return inCourseWith(corrects.hasGuards, { ...rest, lesson: { ...lesson, title } })
+  }
+  return { ...loaded, ...asInCourse(loaded), ...(loaded.variants && { variants: loaded.variants.map(asInCourse) }) }
+}
+
+function refusalsOf({ sitting, checks }: Lesson, withheld: Files): SourceProblem[] {
+  const ofSitting = problem('lesson.md', 'a drill or an exam needs its course', 'Change it in the course’s folder.')
+  return [
+    ...(sitting ? [ofSitting] : []),
+    ...Object.keys(checks)
+      .filter((file) => file.startsWith(WITHHELD_CHECKS))
+      .map((file) => problem(file, 'learners would get this file', 'Make it one of the withheld checks.')),
+    ...Object.keys(withheld)
+      .filter((file) => !/^checks\/.+\.py$/.test(file) || typeof withheld[file] !== 'string')
+      .map((file) => problem(file, 'only checks can be withheld', 'Name it checks/test_NAME.py, or remove it.')),
+  ]
+}
+
+/** As a site without solutions has it. */
+function shownOf(course: Course, loaded: LoadedLesson): ShownLesson {
+  const hidden = withoutSolution(loaded)
+  const [{ prose, ofVariants }, { id }] = [textOfCourse(course, [hidden]), hidden.lesson]
+  const variants = hidden.variants?.map(({ lesson }, i) => ({ ...lesson, prose: ofVariants.get(id)![i]! }))
+  return { ...hidden.lesson, prose: prose.get(id)!, ...(variants && { variants }) }
+}

@@ -1,0 +1,164 @@
+import * as z from 'zod/mini'
+import type { ClassLessons, Edition, EditionFolder, LessonChange, Publication } from '../../contract/school-lessons.ts'
+import type { Db } from '../database/tables.ts'
+import { reasonField } from '../http/fields.ts'
+import { HttpError, notFound, route, type Call } from '../http/route.ts'
+import { changeTo, changing, makeCurrent, place, record, refuseStale, setLesson } from './change.ts'
+import { lessonsOfClass, wholeOf, type ClassLesson } from './class-view.ts'
+import { folderInCourse } from './course-folder.ts'
+import { ROUTES_FOR_LEARNERS } from './for-learners.ts'
+import { editionField, placeSchema, UPLOAD_ROUTES, uploadsIn } from './uploads.ts'
+
+type OfStaff = Pick<Call<'staff'>, 'school' | 'inClass' | 'params'>
+
+const LACKS_WORLD = 'The course no longer has the world.ts that this edition uses. Correct the lesson.'
+
+/** The lesson that a path names as `:part/:name`. It may be withdrawn. */
+function named({ params }: OfStaff, lessons: readonly ClassLesson[]): ClassLesson {
+  const found = lessons.find(({ id }) => id === `${params['part']}/${params['name']}`)
+  if (found === undefined) throw notFound('lesson')
+  return found
+}
+
+const listedIn = async (call: OfStaff): Promise<ClassLesson> =>
+  named(call, await lessonsOfClass(call.school, call.inClass.id))
+
+const isAdded = ({ school }: OfStaff, id: string): boolean => !wholeOf(school).course.lessons.has(id)
+
+/** Returns null for edition 0, which is the course's own. */
+async function editionIn(db: Db, call: OfStaff, lesson: string, number: number) {
+  if (number === 0 && !isAdded(call, lesson)) return null
+  const all = db.selectFrom('lesson_editions').select(['id', 'built'])
+  const found = await all.where((is) => is.and({ class_id: call.inClass.id, lesson, number })).executeTakeFirst()
+  if (found === undefined) throw notFound('edition')
+  return { id: found.id, built: found.built! }
+}
+
+async function listOf(call: Call<'staff'>): Promise<ClassLessons> {
+  const { school, inClass } = call
+  const changes = await school.db
+    .selectFrom('class_lessons')
+    .leftJoin('users', 'users.id', 'author_id')
+    .select(['lesson', 'name', 'at'])
+    .where('class_id', '=', inClass.id)
+    .execute()
+  const lessons = (await lessonsOfClass(school, inClass.id)).map(({ id, part, entry, graded, edition, ...one }) => {
+    const last = changes.find(({ lesson }) => lesson === id)
+    return {
+      id,
+      title: entry.title,
+      part: { id: part.id, title: part.title },
+      edition: edition?.number ?? 0,
+      isAdded: isAdded(call, id),
+      isSitting: graded.lesson.sitting !== undefined,
+      isWithdrawn: one.isWithdrawn,
+      problem: one.lacksWorld ? LACKS_WORLD : '',
+      changed: last?.at ? { by: last.name, at: last.at.getTime() } : null,
+    }
+  })
+  const parts = [...new Map(lessons.map(({ part }) => [part.id, part])).values()]
+  // A proof quotes solutions and withheld checks.
+  return { parts, lessons, uploads: inClass.role === 'instructor' ? await uploadsIn(school.db, inClass.id) : [] }
+}
+
+const setWithdrawn = (call: Call<'instructor'>, isWithdrawn: boolean, reason = ''): Promise<void> =>
+  changing(call, async (db, lessons) => {
+    const lesson = named(call, lessons)
+    if (lesson.isWithdrawn === isWithdrawn) return
+    if (lesson.lacksWorld) throw new HttpError(409, LACKS_WORLD)
+    if (isWithdrawn && lessons.every((one) => one.isWithdrawn || one === lesson))
+      throw new HttpError(409, 'This is the class’s last lesson. Add or restore another first.')
+    await setLesson(db, call.inClass.id, lesson.id, { is_withdrawn: isWithdrawn })
+    const previews = db.deleteFrom('regrades').where((is) => is.and({ class_id: call.inClass.id, lesson: lesson.id }))
+    await previews.where('applied_at', 'is', null).execute()
+    const text = isWithdrawn ? 'Withdrawn. Its grades stay, and nothing more can be handed in.' : 'Restored.'
+    await record(call, db, lesson.id, text, reason)
+  })
+
+/** [SC100] A class's own list of lessons, and their editions. */
+export const LESSON_ROUTES = [
+  ...ROUTES_FOR_LEARNERS,
+  ...UPLOAD_ROUTES,
+  route({ method: 'GET', path: '/api/classes/:class/lessons', access: 'staff', handle: listOf }),
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/lessons/:part/:name/folder',
+    access: 'instructor',
+    async handle(call): Promise<EditionFolder> {
+      const { id, edition, graded } = await listedIn(call)
+      if (graded.lesson.sitting)
+        throw new HttpError(422, 'A drill or an exam can be changed only in the course’s folder, on the server.')
+      if (edition === null) return { folder: await folderInCourse(wholeOf(call.school).course, id), edition: 0 }
+      const row = call.school.db.selectFrom('lesson_editions').select('folder').where('id', '=', edition.id)
+      return { folder: { ...(await row.executeTakeFirstOrThrow()).folder, id }, edition: edition.number }
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/lessons/:part/:name/editions',
+    access: 'staff',
+    async handle(call): Promise<Edition[]> {
+      const own = { class_id: call.inClass.id, lesson: (await listedIn(call)).id }
+      const rows = await call.school.db
+        .selectFrom('lesson_editions')
+        .leftJoin('users', 'users.id', 'author_id')
+        .select(['number', 'name', 'at', 'note'])
+        .where((is) => is.and(own))
+        .where('number', 'is not', null)
+        .orderBy('number', 'desc')
+        .execute()
+      return rows.map(({ number, name, at, note }) => ({ edition: number!, by: name, at: at.getTime(), note }))
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/lessons/:part/:name/editions/:edition/change',
+    access: 'instructor',
+    async handle(call): Promise<LessonChange> {
+      const [{ school, inClass, params }, { id }] = [call, await listedIn(call)]
+      const edition = await editionIn(school.db, call, id, Number(/^\d{1,9}$/.exec(params['edition']!)?.[0] ?? -1))
+      const { next: _next, ...change } = await changeTo(school, school.db, inClass.id, id, edition?.built ?? null)
+      return change
+    },
+  }),
+  route({
+    method: 'PUT',
+    path: '/api/classes/:class/lessons/:part/:name/edition',
+    access: 'instructor',
+    body: z.object({ edition: editionField, basedOn: editionField, reason: reasonField }),
+    handle: (call): Promise<Publication> =>
+      changing(call, async (db, lessons) => {
+        const [lesson, { edition, basedOn, reason }] = [named(call, lessons), call.body]
+        await refuseStale(db, call.inClass.id, lesson, basedOn)
+        const text = `Went back to ${edition === 0 ? 'the course’s edition' : `edition ${edition}`}.`
+        const earlier = await editionIn(db, call, lesson.id, edition)
+        return { edition, outdated: await makeCurrent(call, db, lesson.id, earlier, { text, reason }) }
+      }),
+  }),
+  route({
+    method: 'PUT',
+    path: '/api/classes/:class/lessons/:part/:name/place',
+    access: 'instructor',
+    body: placeSchema,
+    handle: (call): Promise<void> =>
+      changing(call, async (db, lessons) => {
+        const { id, part } = named(call, lessons)
+        if (!isAdded(call, id) && part.id !== call.body.part)
+          throw new HttpError(422, 'A lesson of the course stays in its part, because the part’s badge requires it.')
+        await record(call, db, id, `Moved. It now comes ${await place(db, call.inClass.id, lessons, id, call.body)}.`)
+      }),
+  }),
+  route({
+    method: 'PUT',
+    path: '/api/classes/:class/lessons/:part/:name/withdrawal',
+    access: 'instructor',
+    body: z.object({ reason: reasonField }),
+    handle: (call) => setWithdrawn(call, true, call.body.reason),
+  }),
+  route({
+    method: 'DELETE',
+    path: '/api/classes/:class/lessons/:part/:name/withdrawal',
+    access: 'instructor',
+    handle: (call) => setWithdrawn(call, false),
+  }),
+]

@@ -1,0 +1,52 @@
+import type { ColumnType, Generated } from 'kysely'
+import type { Files } from '../../contract/files.ts'
+import type { LessonFolder } from '../../contract/lesson-folder.ts'
+import type { EarlierEdition, Lesson } from '../../contract/lesson.ts'
+import type { ProofRow, ShownLesson, Upload } from '../../contract/school-lessons.ts'
+import type { Json } from '../database/json.ts'
+
+/** What grading needs of an edition, so that no server has to parse it. */
+export interface Built {
+  /** One, unless the lesson draws values. Each has its withheld checks, and no text. */
+  variants: { lesson: Lesson; mistakes: Files[] }[]
+  /** The lesson of the course whose world.ts it has. */
+  worldOf?: string
+  /** With the withheld checks. */
+  pointsMax: number
+}
+
+type OnceProved<T> = ColumnType<T | null, never, string>
+
+export interface LessonTables {
+  /** An upload, until it is published and gets its `number`. From then on, it never changes. */
+  lesson_editions: {
+    id: Generated<string>
+    class_id: string
+    lesson: string
+    number: number | null
+    based_on: number | null
+    author_id: string | null
+    at: Date
+    note: Generated<string>
+    state: Upload['state']
+    proof: ColumnType<ProofRow[], never, string>
+    folder: Json<LessonFolder>
+    built: OnceProved<Built>
+    /** Only these two ever reach learners. */
+    shown: OnceProved<ShownLesson>
+    as_earlier: OnceProved<EarlierEdition[]>
+  }
+  /** Where a class differs from the course. Whoever writes it holds the class's lock, and calls `lessonsChanged`. */
+  class_lessons: {
+    class_id: string
+    lesson: string
+    /** Null for the course's own. `author_id` and `at`: who made it the current one, and when. */
+    edition_id: string | null
+    author_id: string | null
+    at: Date | null
+    /** Null where the course decides. */
+    part: string | null
+    position: number | null
+    is_withdrawn: Generated<boolean>
+  }
+}

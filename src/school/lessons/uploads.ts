@@ -1,0 +1,151 @@
+import * as z from 'zod/mini'
+import { lessonFolderSchema, type LessonFolder } from '../../contract/lesson-folder.ts'
+import type { LessonChange, Place, Publication, Upload } from '../../contract/school-lessons.ts'
+import { formatProblem } from '../../contract/usage-error.ts'
+import { beyondLimits } from '../../course/lesson/untrusted/limits.ts'
+import { lockClass } from '../classes/roster.ts'
+import type { Db } from '../database/tables.ts'
+import { reasonField } from '../http/fields.ts'
+import { HttpError, idIn, route, type Call } from '../http/route.ts'
+import { LIMITS } from '../limits.ts'
+import { changeTo, changing, makeCurrent, place, refuseStale } from './change.ts'
+import { lessonsOfClass } from './class-view.ts'
+
+export const editionField = z.int().check(z.minimum(0), z.maximum(1e9))
+export const placeSchema = z.object({ part: z.string(), after: z.nullable(z.string()) })
+
+const unpublished = (db: Db, classId: string) =>
+  db.selectFrom('lesson_editions').where('class_id', '=', classId).where('number', 'is', null)
+
+/** A class's uploads that have not been published, the latest first. */
+export async function uploadsIn(db: Db, classId: string, id?: string): Promise<Upload[]> {
+  const rows = await unpublished(db, classId)
+    .leftJoin('users', 'users.id', 'author_id')
+    .select(['lesson_editions.id', 'lesson', 'based_on as basedOn', 'name as by', 'at', 'state', 'proof as rows'])
+    .$if(id !== undefined, (all) => all.where('lesson_editions.id', '=', id!))
+    .orderBy('at', 'desc')
+    .execute()
+  return rows.map((row) => ({ ...row, at: row.at.getTime() }))
+}
+
+const gone = (): HttpError => new HttpError(404, 'This upload has been published, replaced or discarded.')
+
+async function add(call: Call<'instructor', { folder: LessonFolder; basedOn: number | null }>): Promise<Upload> {
+  const { school, inClass, caller, body } = call
+  const [problem] = beyondLimits(body.folder)
+  if (problem) throw new HttpError(422, formatProblem(problem).replace(/\s*\n\s*/, '. '))
+  const own = { class_id: inClass.id, lesson: body.folder.id, author_id: caller.id }
+  return school.db.transaction().execute(async (db) => {
+    await lockClass(db, inClass.id)
+    const current = (await lessonsOfClass(school, inClass.id, db)).find(({ id }) => id === own.lesson)
+    await refuseStale(db, inClass.id, current, body.basedOn)
+    const earlier = db.deleteFrom('lesson_editions').where((is) => is.and(own))
+    await earlier.where('number', 'is', null).execute()
+    const all = await db.selectFrom('lesson_editions').select('number').where('class_id', '=', inClass.id).execute()
+    if (all.filter(({ number }) => number === null).length >= LIMITS.uploads)
+      throw new HttpError(429, `A class can have ${LIMITS.uploads} unpublished uploads. Discard one under Lessons.`)
+    if (all.length >= LIMITS.editions)
+      throw new HttpError(
+        422,
+        `A class can have ${LIMITS.editions} editions. A copy of it takes only the current ones.`,
+      )
+    const { id } = await db
+      .insertInto('lesson_editions')
+      .values({
+        ...own,
+        based_on: body.basedOn,
+        at: new Date(school.now()),
+        state: 'waiting',
+        folder: JSON.stringify(body.folder),
+      })
+      .returning('id')
+      .executeTakeFirstOrThrow()
+    await school.queue.send(db, 'prove', { upload: id })
+    return (await uploadsIn(db, inClass.id, id))[0]!
+  })
+}
+
+async function provedIn(db: Db, { inClass, params }: Call<'instructor'>) {
+  const one = unpublished(db, inClass.id).where('id', '=', idIn(params['upload'], 'upload'))
+  const found = await one.select(['id', 'lesson', 'built']).forNoKeyUpdate().executeTakeFirst()
+  if (found === undefined) throw gone()
+  if (found.built === null) throw new HttpError(409, 'The school has not proved this upload.')
+  return { ...found, built: found.built }
+}
+
+interface Confirmation {
+  basedOn: number | null
+  note: string
+  place?: Place | undefined
+}
+
+const publish = (call: Call<'instructor', Confirmation>): Promise<Publication> =>
+  changing(call, async (db, lessons) => {
+    const { inClass, body } = call
+    const { lesson, ...upload } = await provedIn(db, call)
+    const current = lessons.find(({ id }) => id === lesson)
+    await refuseStale(db, inClass.id, current, body.basedOn)
+    const { last } = await db
+      .selectFrom('lesson_editions')
+      .select(({ fn }) => fn.max('number').as('last'))
+      .where((is) => is.and({ class_id: inClass.id, lesson }))
+      .executeTakeFirstOrThrow()
+    const edition = (last ?? 0) + 1
+    const published = { number: edition, note: body.note, at: new Date(call.school.now()) }
+    await db.updateTable('lesson_editions').set(published).where('id', '=', upload.id).execute()
+    const text = `Published edition ${edition}.`
+    const outdated = await makeCurrent(call, db, lesson, upload, { text, reason: body.note })
+    const { id: after, part } = lessons.at(-1)!
+    if (current === undefined) await place(db, inClass.id, lessons, lesson, body.place ?? { part: part.id, after })
+    return { edition, outdated }
+  })
+
+/** [SC101] [SC102] The way of a folder to a class: upload, proof, preview and publication. */
+export const UPLOAD_ROUTES = [
+  route({
+    method: 'POST',
+    path: '/api/classes/:class/uploads',
+    access: 'instructor',
+    limit: LIMITS.upload,
+    body: z.object({ folder: lessonFolderSchema, basedOn: z.nullable(editionField) }),
+    handle: add,
+  }),
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/uploads/:upload',
+    access: 'instructor',
+    async handle({ school, inClass, params }): Promise<Upload> {
+      const [found] = await uploadsIn(school.db, inClass.id, idIn(params['upload'], 'upload'))
+      if (found === undefined) throw gone()
+      return found
+    },
+  }),
+  route({
+    method: 'DELETE',
+    path: '/api/classes/:class/uploads/:upload',
+    access: 'instructor',
+    async handle({ school, inClass, params }) {
+      const own = { class_id: inClass.id, id: idIn(params['upload'], 'upload') }
+      const one = school.db.deleteFrom('lesson_editions').where((is) => is.and(own))
+      await one.where('number', 'is', null).execute()
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/api/classes/:class/uploads/:upload/change',
+    access: 'instructor',
+    async handle(call): Promise<LessonChange> {
+      const { school, inClass } = call
+      const { lesson, built } = await provedIn(school.db, call)
+      const { next: _next, ...change } = await changeTo(school, school.db, inClass.id, lesson, built)
+      return change
+    },
+  }),
+  route({
+    method: 'POST',
+    path: '/api/classes/:class/uploads/:upload/publication',
+    access: 'instructor',
+    body: z.object({ basedOn: z.nullable(editionField), note: reasonField, place: z.optional(placeSchema) }),
+    handle: publish,
+  }),
+]
