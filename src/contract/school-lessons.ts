@@ -19,7 +19,7 @@ export interface ClassCard {
 export type ShownLesson = Lesson & { variants?: Lesson[] }
 
 /** Who did something, and when. `by` is null if that account is gone, or the school did it. */
-export interface Authorship {
+interface Authorship {
   by: string | null
   at: number
 }

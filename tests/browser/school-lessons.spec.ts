@@ -40,7 +40,7 @@ test('[SC100] [SC103] an instructor publishes, corrects, moves and withdraws a l
   await expect(listed).toHaveCount(2)
 
   await upload(helloFolder({ 'world.ts': 'export const handlers = []\n' }), null, HELLO)
-  await expect(dialog.getByRole('row')).toContainText('world.ts would run outside the sandbox', PROOF)
+  await expect(dialog.getByRole('table')).toContainText('world.ts would run outside the sandbox', PROOF)
   await review(owner, 'lesson-refused')
   await button(dialog, 'Discard the upload').click()
 

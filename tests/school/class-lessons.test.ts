@@ -101,7 +101,7 @@ describe('a lesson that an instructor adds', () => {
       ['solution, withheld', true],
     ])
     const { uploads } = await test.json<ClassLessons>(own.instructor, 'GET', `${own.path}/lessons`)
-    expect(uploads).toMatchObject([{ id: done.id, state: 'proved' }])
+    expect(uploads).toMatchObject([{ id: waiting.id, state: 'proved' }])
     expect(await cardsIn(own)).toBeNull()
 
     const place = { part: test.school.course.lessons.get(LESSON)!.lesson.part.id, after: null }
@@ -369,6 +369,14 @@ describe('what a school refuses', () => {
     const failed = await proved(own, folder)
     expect([failed.state, problemsOf(failed)]).toEqual(['failed', expect.stringMatching(problem)])
     await expect(publish(own, failed)).rejects.toThrow(/^409 .*has not proved/)
+  })
+
+  it('[SC107] checks that take too long', async () => {
+    const own = await smallClass(test)
+    const { id } = await upload(own, helloFolder())
+    await proveUpload(test.school, { upload: id }, { ...ATTEMPT, seconds: 0.001 })
+    const failed = await test.json<Upload>(own.instructor, 'GET', `${own.path}/uploads/${id}`)
+    expect([failed.state, problemsOf(failed)]).toEqual(['failed', expect.stringContaining('stopped after 0.001 s')])
   })
 
   it('[SC107] a world.ts of its own, which it never runs', async () => {

@@ -10,7 +10,6 @@ import { textOf } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
-import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { ProofRow } from '../../contract/school-lessons.ts'
 import { formatProblem, UsageError } from '../../contract/usage-error.ts'
 import { asRead } from '../../course/lesson/untrusted/read-folder.ts'
@@ -113,7 +112,8 @@ async function check(
     remove: unchanging,
     load: async () => loaded,
     withPackages: graded.withPackages!,
-    inSandbox: (task) => pool.run((runtime) => inTime(task, runtime, secondsFor(graded, limits), stop)),
+    inSandbox: (task) =>
+      pool.run((runtime) => inTime(task(runtime), { ...limits, seconds: secondsFor(graded, limits) }, stop)),
   }
   const variants = loaded.variants ?? [loaded]
   const report = ({ ok, summary, problems, ...variant }: VariantReport, suffix = ''): void =>
@@ -135,19 +135,21 @@ async function check(
   limits.ended.throwIfAborted()
 }
 
-/** Learners' work is stopped after as long, so the rest need not be tried. */
-async function inTime<T>(
-  task: (runtime: SandboxRuntime) => Promise<T>,
-  runtime: SandboxRuntime,
-  seconds: number,
-  stop: () => void,
-): Promise<T> {
+/** Learners' work is stopped after as long, so the rest need not be tried: `stop` ends the whole proof. */
+async function inTime<T>(running: Promise<T>, { seconds, ended }: GradeLimits, stop: () => void): Promise<T> {
   const late = Promise.withResolvers<T>()
-  const timer = setTimeout(() => {
+  const end = (): void => {
     late.reject(new Error(`the checks were stopped after ${seconds} s, and the proof with them`))
     stop()
-  }, seconds * 1000)
-  return Promise.race([task(runtime), late.promise]).finally(() => clearTimeout(timer))
+  }
+  const timer = setTimeout(end, seconds * 1000)
+  ended.addEventListener('abort', end)
+  try {
+    return await Promise.race([running, late.promise])
+  } finally {
+    clearTimeout(timer)
+    ended.removeEventListener('abort', end)
+  }
 }
 
 /** Returns the lesson's maximum. */

@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import { lessonFolderSchema, type LessonFolder } from '../../contract/lesson-folder.ts'
 import type { LessonChange, Place, Publication, Upload } from '../../contract/school-lessons.ts'
@@ -35,10 +36,22 @@ async function add(call: Call<'instructor', { folder: LessonFolder; basedOn: num
   const [problem] = beyondLimits(body.folder)
   if (problem) throw new HttpError(422, formatProblem(problem).replace(/\s*\n\s*/, '. '))
   const own = { class_id: inClass.id, lesson: body.folder.id, author_id: caller.id }
+  const folder = JSON.stringify(body.folder)
   return school.db.transaction().execute(async (db) => {
     await lockClass(db, inClass.id)
     const current = (await lessonsOfClass(school, inClass.id, db)).find(({ id }) => id === own.lesson)
     await refuseStale(db, inClass.id, current, body.basedOn)
+    // An author who comes back with the same folder need not wait for another proof.
+    const same = await db
+      .updateTable('lesson_editions')
+      .set({ based_on: body.basedOn })
+      .where((is) => is.and(own))
+      .where('number', 'is', null)
+      .where('state', '!=', 'failed')
+      .where(sql`folder::text`, '=', folder)
+      .returning('id')
+      .executeTakeFirst()
+    if (same) return (await uploadsIn(db, inClass.id, same.id))[0]!
     const earlier = db.deleteFrom('lesson_editions').where((is) => is.and(own))
     await earlier.where('number', 'is', null).execute()
     const all = await db.selectFrom('lesson_editions').select('number').where('class_id', '=', inClass.id).execute()
@@ -56,7 +69,7 @@ async function add(call: Call<'instructor', { folder: LessonFolder; basedOn: num
         based_on: body.basedOn,
         at: new Date(school.now()),
         state: 'waiting',
-        folder: JSON.stringify(body.folder),
+        folder,
       })
       .returning('id')
       .executeTakeFirstOrThrow()

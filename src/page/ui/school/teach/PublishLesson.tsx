@@ -3,7 +3,6 @@ import { Link } from 'wouter'
 import type { LessonFolder, Published } from '../../../../contract/lesson-folder.ts'
 import type { ClassLessons, Upload } from '../../../../contract/school-lessons.ts'
 import { SchoolError } from '../../../stores/school/client.ts'
-import { Button } from '../../design/index.ts'
 import { Form } from '../parts.tsx'
 import { useAccount, usePresentClass, useResource, useSchool } from '../use-school.ts'
 import { Loading, Select } from './controls.tsx'
@@ -78,17 +77,13 @@ function ToClass({ folder, published, onPublished, classId, name }: PublishProps
     })
   if (current !== undefined && current.edition !== basedOn)
     return <Conflict classId={classId} current={current} isNew={basedOn === null} onReplace={send} />
-  const earlier = list.uploads.find(({ lesson, state }) => lesson === folder.id && state !== 'failed')
   return (
     <>
       <p>
         {current ? `This corrects “${current.title}” for ${name}.` : `This is a new lesson for ${name}.`} The school
         proves it first, and shows what it does to grades. Learners see nothing until you confirm.
       </p>
-      <div className={styles.row}>
-        <Form button="Prove it in the school" isPrimary onSubmit={() => send(current ? basedOn : null)} />
-        {earlier && <Button onPress={() => setUpload(earlier)}>Continue with the earlier upload</Button>}
-      </div>
+      <Form button="Prove it in the school" isPrimary onSubmit={() => send(current ? basedOn : null)} />
     </>
   )
 }

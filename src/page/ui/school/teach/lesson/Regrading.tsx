@@ -70,7 +70,7 @@ export function Regrading({ classId, isInstructor, summary, onChange }: Regradin
           {/* This button is there in every state, so it takes the focus when the form goes. */}
           <Button
             ref={lasting}
-            variant={!regrade && summary.outdated > 0 ? 'primary' : 'secondary'}
+            variant={!regrade && summary.outdated > 0 && outcome === '' ? 'primary' : 'secondary'}
             onPress={() => run(startOrDiscard)}
           >
             {regrade ? 'Discard' : 'Start a regrade'}

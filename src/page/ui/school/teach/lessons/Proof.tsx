@@ -15,24 +15,26 @@ export function Proof({ upload: { state, rows } }: { upload: Upload }) {
   const table = rows.length > 0 && (
     <div className={common.scrolls} role="group" aria-label="The school’s proof" tabIndex={0}>
       <table className={styles.proof}>
-        <tbody>
-          {rows
-            .toSorted((a, b) => Number(a.ok) - Number(b.ok))
-            .map(({ name, ok, summary, problems }, i) => (
-              <tr key={i}>
+        {rows
+          .toSorted((a, b) => Number(a.ok) - Number(b.ok))
+          .map(({ name, ok, summary, problems }, i) => (
+            <tbody key={i}>
+              <tr>
                 <th scope="row">
                   <Mark meaning={ok ? 'healthy' : 'failed'} /> {name}
                   <span className="visually-hidden">{ok ? ', as expected' : ', wrong'}</span>
                 </th>
-                <td>
-                  {summary}
-                  {problems.map((problem, j) => (
-                    <pre key={j}>{problem}</pre>
-                  ))}
-                </td>
+                <td>{summary}</td>
               </tr>
-            ))}
-        </tbody>
+              {problems.map((problem, j) => (
+                <tr key={j}>
+                  <td colSpan={2}>
+                    <pre>{problem}</pre>
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          ))}
       </table>
     </div>
   )
