@@ -126,9 +126,11 @@ export class Stacks {
       keys: keyDerivation,
       argon2: (...given: Argon2Call) => argon2(image.rare['rare.zip']!, ...given),
       argon2_message: argon2Message,
-      has_rare: (archive: LazyArchive) => image.rare[archive] !== null,
+      // [L1] Waiting is counted work. So a stack that can wait does so even for an archive that is here, or a program's
+      // processor time would depend on what had been fetched before.
+      has_rare: (archive: LazyArchive) => !this.#canSuspend && image.rare[archive] !== null,
       fetch_rare: (archive: LazyArchive) => {
-        download(image.fetchRare(archive))
+        download(image.rare[archive] === null ? image.fetchRare(archive) : Promise.resolve())
       },
       processes,
       models: models.host,
@@ -146,6 +148,10 @@ export class Stacks {
       },
       heap_end: () => this.#module._sbrk(0),
     })
+  }
+
+  get #canSuspend(): boolean {
+    return this.#module.jspiSupported && this.#current !== 0
   }
 
   /** The number of parked stacks. While there are any, the interpreter's memory is not its whole state. */

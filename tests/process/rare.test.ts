@@ -9,15 +9,19 @@ import { exec, image, LIMITS, platform, python, textOf } from './sandbox.ts'
 const MAIN = `import time\nimport jose\nprint("here", jose.__name__, time.monotonic())\n${SINGLE['main.py']}`
 
 /** Runs a lab in an engine that gets rare packages late or never. */
-async function run(fetchRare: (own: SandboxImage, archive: LazyArchive) => Promise<void>) {
+async function run(
+  fetchRare: (own: SandboxImage, archive: LazyArchive) => Promise<void>,
+  main = MAIN,
+  rare: SandboxImage['rare'] = { 'rare.zip': null, 'cloud.zip': null, 'grpc.zip': null },
+) {
   const own: SandboxImage = {
     ...image,
-    rare: { 'rare.zip': null, 'cloud.zip': null, 'grpc.zip': null },
+    rare,
     fetchRare: (archive) => fetchRare(own, archive),
   }
   const pool = new MachinePool(own, { base: new URL('../../public/sandbox/', import.meta.url).pathname })
   const world = newWorld({
-    request: runRequest({ ...SINGLE, 'main.py': MAIN }),
+    request: runRequest({ ...SINGLE, 'main.py': main }),
     factory: createProcessFactory(pool, platform, { limits: LIMITS }),
   })
   await world.boot()
@@ -45,6 +49,15 @@ describe('packages that few programs import', () => {
         })
       ).hash,
     )
+  })
+
+  it('[L1] cost a program the same processor time, whether they are fetched or here already', async () => {
+    // The rounds until the next tick show differences of less than one.
+    const main = `import time\nimport jmespath\nused, rounds = time.process_time_ns(), 0\nwhile time.process_time_ns() == used: rounds += 1\nprint(used, rounds)\n`
+    const fetch = async (own: SandboxImage) => void (own.rare = image.rare)
+    const [fetched, here] = [await run(fetch, main), await run(fetch, main, image.rare)]
+    expect(here.stdout).toMatch(/^\d+ \d+\n$/)
+    expect(fetched).toEqual(here)
   })
 
   it('[P5] that cannot be fetched are an ImportError that says so', async () => {
