@@ -25,6 +25,17 @@ export function containerPath({ from, to, into }: Copied, path: string): string 
   return path.startsWith(`${from}/`) ? `${folder}${path.slice(from.length)}` : null
 }
 
+/** Whether a service's image copies a workspace file. */
+export const copiesFile = (service: LabService, path: string): boolean =>
+  copiesOf(service).some((copied) => containerPath(copied, path) !== null)
+
+/** Whether a workspace file is in one of a service's volumes. */
+export const mountsFile = ({ volumes = [] }: LabService, path: string): boolean =>
+  volumes.some(({ name, file }) => {
+    const source = name.slice('./'.length)
+    return name.startsWith('./') && (file ? path === source : source === '' || path.startsWith(`${source}/`))
+  })
+
 /**
  * The reverse of `containerPath`: the workspace path behind a path in the container, or null if the rule does not cover
  * it.

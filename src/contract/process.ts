@@ -49,6 +49,8 @@ export interface ProcessSpec {
   hasChecks?: true
   /** Set in a cluster, where advice names a manifest instead of the Compose file. */
   inPod?: true
+  /** For an environment of a serverless function: the function's service. */
+  environmentOf?: string
   /** For a program that a shell starts: its input, and whether its steps have to report that they `wrote`. */
   stdin?: string
   sharesFiles?: true

@@ -1,5 +1,6 @@
 import { messageOf } from '../lib/error-message.ts'
 import { sha256 } from '../node/system/files.ts'
+import { copiesFile, mountsFile } from '../contract/container.ts'
 import { explained } from '../contract/explained.ts'
 import { isSame, type Files } from '../contract/files.ts'
 import { GRADED_RUNS, type CheckRequest, type CheckResult, type StartFailure, type Verdict } from '../contract/grade.ts'
@@ -323,12 +324,14 @@ export async function requestOf(graded: GradedLesson, files: Files): Promise<Che
  * it.
  */
 export function untrusted({ start }: Pick<Lesson, 'start'>, given: Lab, lab: Lab, files: Files): string[] {
+  const changed = Object.keys(files).filter((file) => !isSame(files[file]!, start[file]))
   return lab.services
-    .filter(({ name, context, command }) => {
+    .filter((one) => {
+      const { name, context, command } = one
       const own = given.services.find((service) => service.name === name)
       if (own?.context !== context || JSON.stringify(own.command) !== JSON.stringify(command)) return true
-      return Object.entries(files).some(
-        ([file, content]) => (context === '' || file.startsWith(`${context}/`)) && !isSame(content, start[file]),
+      return changed.some(
+        (file) => context === '' || file.startsWith(`${context}/`) || copiesFile(one, file) || mountsFile(one, file),
       )
     })
     .map(({ name }) => name)

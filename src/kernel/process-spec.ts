@@ -49,6 +49,7 @@ export function processSpec(
     // The platform of a function stops its environments itself.
     ...(service.init || execution ? { hasInit: true } : {}),
     ...(process.pod ? { inPod: true } : {}),
+    ...(execution ? { environmentOf: service.name } : {}),
     ...(service.shellImage ? { shellImage: service.shellImage } : {}),
     ...(service.healthcheck?.probe.kind === 'command' || process.pod?.container?.runsCommands
       ? { hasChecks: true }

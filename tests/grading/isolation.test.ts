@@ -159,3 +159,40 @@ it('[G8] a service is trusted only as the lesson has it: its files and its comma
   expect(untrusted({ start }, given, given, { ...start, 'greeter/more.py': '' })).toEqual(['greeter'])
   expect(untrusted({ start }, given, other, start)).toEqual(['greeter'])
 })
+
+it('[G8] a service that mounts a changed file is not trusted either', () => {
+  const start = {
+    'compose.yaml': 'services:\n  web: {build: ./web, command: python main.py, volumes: ["./shared:/app/shared"]}\n',
+    'web/main.py': 'import shared.code\n',
+    'shared/code.py': '',
+    'notes/todo.txt': '',
+  }
+  const lab = readLab(start).lab!
+  expect(untrusted({ start }, lab, lab, { ...start, 'notes/todo.txt': 'more' })).toEqual([])
+  expect(untrusted({ start }, lab, lab, { ...start, 'shared/code.py': 'print(1)' })).toEqual(['web'])
+})
+
+it('[G8] a function in a thread of its own does the same, byte for byte', async () => {
+  const files = {
+    'compose.yaml':
+      'services:\n  hello: {image: "public.ecr.aws/lambda/python:3.14", volumes: ["./hello:/var/task"], command: app.handler}\n',
+    'hello/app.py': 'def handler(event, context):\n    return event\n',
+  }
+  const checks = {
+    'checks/test_hello.py':
+      'def test_hello(lab):\n    assert lab.post("http://hello:8080/2015-03-31/functions/function/invocations", json=[1]).json() == [1]\n',
+  }
+  const runtime = createProcessRuntime({ hasGuests: true })
+  const verdict = (apart: string[]): Promise<Verdict> =>
+    runtime.check(
+      { run: runRequest(files, readLab(files).lab!, 1), checks, seeds: [1], apart },
+      { result: () => {}, log: () => {} },
+    )
+  try {
+    const together = await verdict([])
+    expect(together.results.map(({ outcome }) => outcome)).toEqual(['passed'])
+    expect(await verdict(['hello'])).toEqual(together)
+  } finally {
+    runtime.dispose()
+  }
+})

@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import type { Lab } from '../../src/contract/lab.ts'
+import type { ProcessSpec } from '../../src/contract/process.ts'
+import { IsolatedServices } from '../../src/runtime/engine/isolated-services.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { loggedBy, named } from '../../src/checks/grade/service-control.ts'
 import { createProcessFactory } from '../../src/process/factory.ts'
@@ -11,9 +14,15 @@ import { LIMITS, platform, pool } from './sandbox.ts'
 const factory = createProcessFactory(pool, platform, { limits: { ...LIMITS, kills: true } })
 
 /** Boots a lab with the function `hello`, whose code is mounted. */
-async function hello(code: string, settings = '', handler = 'app.handler'): Promise<World> {
+async function hello(
+  code: string,
+  settings = '',
+  handler = 'app.handler',
+  made = (_lab: Lab) => factory,
+): Promise<World> {
   const compose = `services:\n  hello:\n    image: public.ecr.aws/lambda/python:3.14\n    volumes: ["./hello:/var/task"]\n    command: ${handler}\n    environment: {${settings.includes('MEMORY') ? '' : 'AWS_LAMBDA_FUNCTION_MEMORY_SIZE: 1769, '}${settings}}\n`
-  const world = newWorld({ request: runRequest({ 'compose.yaml': compose, 'hello/app.py': code }), factory })
+  const request = runRequest({ 'compose.yaml': compose, 'hello/app.py': code })
+  const world = newWorld({ request, factory: made(request.lab) })
   await world.boot()
   return world
 }
@@ -47,6 +56,20 @@ def handler(event, context):
     logging.warning('seen %s', event)
     return event
 `
+
+it('[G8] the environments of an untrusted function are made among the guests', async () => {
+  const made: string[] = []
+  const create = (spec: ProcessSpec) => {
+    made.push(spec.name)
+    return factory.create(spec)
+  }
+  const guests = { factory: () => ({ create }), close: async () => {} }
+  const world = await hello(HANDLER, '', 'app.handler', (lab) =>
+    new IsolatedServices(guests, lab, ['hello']).besideOnce(factory, LIMITS),
+  )
+  expect([await call(world, 'hi'), made]).toEqual([['hi'], ['hello-1']])
+  world.dispose()
+})
 
 describe('[Q1] the program of a function', () => {
   // Recorded from AWS's emulator with awslambdaric 4.2.2 on CPython, except for the timeout and the memory, where AWS

@@ -12,7 +12,7 @@ export type { CheckRequest, CheckResult, PlannedCheck, Verdict } from '../../con
 export type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
 export { checksIn, servicesIn } from '../../contract/folder.ts'
 export type { Folder, LeftOut } from '../../contract/folder.ts'
-export { containerPath, copiesOf } from '../../contract/container.ts'
+export { copiesFile, mountsFile } from '../../contract/container.ts'
 export { isLabFile, definesLab, labFileIn, processesOf, serverOf } from '../../contract/lab.ts'
 export { speaksHttp } from '../../contract/servers.ts'
 export type { Lab, LabService, SourceProblem } from '../../contract/lab.ts'

@@ -33,7 +33,8 @@ export class IsolatedServices {
 
   #split(own: ProcessFactory, theirs: ProcessFactory): ProcessFactory {
     // Manifests choose the names of pods and what runs in them, so no pod can be trusted.
-    const isTheirs = ({ name, inPod }: ProcessSpec): boolean => inPod ?? this.#names.has(name)
+    const isTheirs = ({ name, inPod, environmentOf }: ProcessSpec): boolean =>
+      inPod ?? this.#names.has(environmentOf ?? name)
     // A database runs none of the learner's Python, also if they have added it.
     return { create: (spec) => (isTheirs(spec) && spec.server === undefined ? theirs : own).create(spec) }
   }

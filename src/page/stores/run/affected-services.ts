@@ -1,9 +1,9 @@
 import { isManifest } from '../../../contract/cluster-files.ts'
 import {
-  containerPath,
-  copiesOf,
+  copiesFile,
   editsOf,
   definesLab,
+  mountsFile,
   processesOf,
   serverOf,
   type FileEdits,
@@ -44,16 +44,10 @@ export function editsForCluster(lab: Lab, known: Readonly<Files>, files: Readonl
 }
 
 function holds(service: LabService, path: string): boolean {
-  const isInVolume = (service.volumes ?? []).some((volume) => isMounted(volume, path))
-  if (service.function) return isInVolume || copiesOf(service).some((copied) => containerPath(copied, path) !== null)
-  if (serverOf(service) !== undefined) return isInVolume
+  if (service.function) return mountsFile(service, path) || copiesFile(service, path)
+  if (serverOf(service) !== undefined) return mountsFile(service, path)
   const context = contextFolder(service)
   return context === '' || path.startsWith(`${context}/`)
-}
-
-function isMounted({ name, file }: NonNullable<LabService['volumes']>[number], path: string): boolean {
-  const source = name.slice('./'.length)
-  return name.startsWith('./') && (file ? path === source : source === '' || path.startsWith(`${source}/`))
 }
 
 /** Returns the service's folder in the workspace, without leading dots or slashes at either end; '' for the root. */
