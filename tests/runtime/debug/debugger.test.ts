@@ -20,6 +20,22 @@ const web = (code: string, more = '') => ({
   'web/main.py': `from fastapi import FastAPI\n\napp = FastAPI()\n${code}`,
 })
 
+it.each([
+  ['mounts it', '    volumes: ["./answers:/answers"]\n', 'answers/key.txt', []],
+  [
+    'has restarted by itself',
+    '    restart: always\n    volumes: ["./web/main.py:/app/main.py"]\n',
+    'web/key.txt',
+    [post(1, 'http://web:8000/exit')],
+  ],
+])('[DB8] records no process with a hidden file that %s', async (_, more, file, first) => {
+  const code = `import os\n@app.post("/")\nasync def hello():\n    return 1\n@app.post("/exit")\nasync def end():\n    os._exit(1)\n`
+  const run = runOf({ ...web(code, more), [file]: '42' })
+  const played = await play(runtime, run, [...first, post(5, 'http://web:8000/')], 6)
+  expect(seqOf(played.events, 'at-5')).toBeGreaterThan(0)
+  expect((await record(runtime, played, { hidden: [file] })).recording.calls).toEqual([])
+})
+
 describe('an order through three services and a broker', () => {
   let played: Awaited<ReturnType<typeof play>>
   let shop: Awaited<ReturnType<typeof record>>

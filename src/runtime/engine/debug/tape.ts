@@ -1,3 +1,4 @@
+import { mountsFile } from '../../../contract/container.ts'
 import type { LabEvent } from '../../../contract/events.ts'
 import { textsOf } from '../../../contract/files.ts'
 import type { Process, ProcessFactory, ProcessInput, ProcessSpec, StepResult } from '../../../contract/process.ts'
@@ -52,7 +53,19 @@ export async function makeTape(
   const tape: Tape = { lives: [], later: [] }
   const seen = new Log()
   const hidden = new Set<unknown>(request.hidden.map((path) => request.run.files[path]))
+  /** The processes that have had a hidden file. After a restart they still have it, but their spec lists no files. */
+  const secret = new Set<string>()
   let order = 0
+
+  /** [DB8] An expression could read any file of its container. */
+  const hasHiddenFile = ({ name, files }: ProcessSpec): boolean => {
+    const { service } = world.state.processes.find((process) => process.name === name)!
+    const isMounted = request.run.lab.services.some(
+      (one) => one.name === service && request.hidden.some((path) => mountsFile(one, path)),
+    )
+    if (isMounted || Object.values(files).some((text) => hidden.has(text))) secret.add(name)
+    return secret.has(name)
+  }
 
   const tap = (spec: ProcessSpec, process: Process): Process => {
     const before = spec.left === undefined ? undefined : tape.lives.findLast((one) => one.spec.name === spec.name)
@@ -97,8 +110,7 @@ export async function makeTape(
       ...factory,
       create(spec) {
         const made = factory.create(spec)
-        // An expression could read any file of its container.
-        if (spec.server !== undefined || Object.values(spec.files).some((text) => hidden.has(text))) return made
+        if (spec.server !== undefined || hasHiddenFile(spec)) return made
         return made instanceof Promise ? made.then((process) => tap(spec, process)) : tap(spec, made)
       },
     }),
