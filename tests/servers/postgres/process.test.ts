@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { HAS_PGVECTOR } from '../../../src/contract/database.ts'
 import type { Process, ProcessInput } from '../../../src/contract/process.ts'
 import { queryMessage, startupMessage } from '../../../src/servers/postgres/frames.ts'
 import { withPostgres } from '../../../src/servers/postgres/process.ts'
@@ -11,6 +12,18 @@ describe('the image of PostgreSQL', () => {
     const { outputs } = await started({ env: {} })
     expect(printed(outputs)).toContain('You must specify POSTGRES_PASSWORD to a non-empty value')
     expect(outputs.at(-1)).toMatchObject({ kind: 'exit', code: 1 })
+  })
+
+  it('[J1] has pgvector only in its images, whichever server was started before', async () => {
+    const hasVector = async (env: Record<string, string>): Promise<boolean> => {
+      const { db } = await started({ env: { ...SPEC.env, ...env } })
+      return (await ask(db, 5, 'create extension vector')).includes('CREATE EXTENSION')
+    }
+    expect([await hasVector({}), await hasVector({ [HAS_PGVECTOR]: '1' }), await hasVector({})]).toEqual([
+      false,
+      true,
+      false,
+    ])
   })
 
   it('shows that it lives before each statement of its scripts, so that a slow start does not count as a hang', async () => {
