@@ -54,7 +54,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'views/reducers': ['protocols/grpc'],
   'views/metrics': ['protocols', 'views/reducers'],
   'views/cost': ['views/reducers'],
-  'views/debugger': ['views/reducers'],
+  'views/debugger': ['protocols/grpc', 'views/reducers'],
   'checks/grade': ['checks/chaos', 'views/cost', 'lab'],
   'checks/explore': ['kernel'],
   'checks/rules': ['checks/explore', 'checks/grade'],

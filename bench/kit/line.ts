@@ -1,10 +1,11 @@
+import { median as medianOrNull } from '../../src/lib/median.ts'
 import type { Bench, Line, Rounds } from './bench.ts'
 
+/** A benchmark without a measurement has failed. */
 export function median(values: readonly number[]): number {
-  if (values.length === 0) throw new Error('the median of no values')
-  const sorted = [...values].sort((a, b) => a - b)
-  const middle = sorted.length >> 1
-  return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2
+  const middle = medianOrNull(values)
+  if (middle === null) throw new Error('the median of no values')
+  return middle
 }
 
 /** Rounds to four significant digits, because one run on a shared machine cannot be more exact. */

@@ -1,34 +1,20 @@
-import type {
-  Clock,
-  Process,
-  ProcessInput,
-  ProcessOutput,
-  ProcessSpec,
-  StepResult,
-  Weighed,
-  Work,
-} from '../contract/process.ts'
+import type { Clock, Process, ProcessInput, ProcessOutput, ProcessSpec, StepResult, Work } from '../contract/process.ts'
 import { SIGNALS, type Signal } from '../contract/signals.ts'
 import type { Ns } from '../lib/time.ts'
 import { removeFunctions } from './abandoned-stacks.ts'
 import { Chance } from './random-state.ts'
 import { hasRunner, isServed, pythonCommandOf } from './command-line.ts'
 import { fillEntropy, type EntropyState } from './entropy.ts'
-import {
-  captureFiles,
-  writeLeftFiles,
-  leaveFiles,
-  restoreFiles,
-  writeFiles,
-  type FilesCheckpoint,
-  type LeftFiles,
-} from './filesystem.ts'
+import { captureFiles, writeLeftFiles, leaveFiles, restoreFiles, writeFiles, type LeftFiles } from './filesystem.ts'
 import { copyLinks } from './fork/linked-code.ts'
 import type { SystemCalls } from './fork/system-calls.ts'
 import { shareFiles } from './fork/shared-files.ts'
 import { ProcessModels } from './models.ts'
 import { installPackages } from './packages.ts'
-import { NO_PACKS, type PacksState } from './packs.ts'
+import { NO_PACKS } from './packs.ts'
+import { partsOf, type Checkpoint, type OwnState, type Saved } from './process-checkpoint.ts'
+import { ignoredSignalText, overMemoryText, whyFailed } from './process-messages.ts'
+import { passToPython } from './python-input.ts'
 import { toOutput } from './python-output.ts'
 import type { Platform } from './virtual-clocks.ts'
 import type { Machine } from './machine.ts'
@@ -36,10 +22,10 @@ import type { MachinePool } from './pool.ts'
 import { Processor } from './cpu-time.ts'
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
 import { canReopenFiles } from './open-files.ts'
-import { loadInterpreter, prepareFor, saveInterpreter, type SavedInterpreter } from './saved-interpreter.ts'
+import { loadInterpreter, prepareFor, saveInterpreter } from './saved-interpreter.ts'
 import { SavedMemory } from './saved-memory.ts'
 import { Stacks } from './stacks.ts'
-import { VolumeCopy, type KnownFiles } from './volumes.ts'
+import { VolumeCopy } from './volumes.ts'
 import { isSameWork, WorkReader } from './work.ts'
 import { machineFailureOf, outOfMemory } from '../contract/machine-failure.ts'
 
@@ -67,34 +53,6 @@ export interface ProcessOptions {
 }
 
 const decoder = new TextDecoder()
-
-interface Checkpoint extends Weighed, OwnState {
-  memory: SavedMemory
-  files: FilesCheckpoint
-  packs: PacksState
-  /** The length of the interpreter's table of JavaScript values. */
-  references: number
-}
-
-interface Saved extends OwnState {
-  interpreter: SavedInterpreter
-  lastStack: number
-}
-
-/** The state of a process outside its interpreter. */
-interface OwnState {
-  entropy: EntropyState
-  /** See RandomDevice. */
-  unread: Uint8Array
-  steps: number
-  processorTime: Ns
-  exited: boolean
-  limits: { memory: number; allowed: number | null; disk: number; umask: number }
-  volumes: KnownFiles
-  models: ProcessModels['sessions']
-  /** The state depends on the process's entropy, so only a process with the same entropy can continue from it. */
-  isByChance: boolean
-}
 
 /** How many bytes the inbox has room for. */
 const INBOX = 4096
@@ -436,11 +394,7 @@ export class PyodideProcess implements Process {
 
   private overMemory(): string {
     const allowed = this.allowed ?? Infinity
-    const isOwn = allowed < this.options.limits.memory
-    const way = isOwn
-      ? `Let it keep less at once, or raise its limit in ${this.spec.inPod ? 'its manifest' : 'compose.yaml'}`
-      : 'Let it keep less at once: a page of rows, a part of a file, a cache with a bound'
-    return `reached its memory limit of ${Math.round(allowed / 1024 ** 2)} MB, where a container is killed. ${way}`
+    return overMemoryText(allowed, allowed < this.options.limits.memory, this.spec.inPod)
   }
 
   private isOverMemory(): boolean {
@@ -469,48 +423,17 @@ export class PyodideProcess implements Process {
       case 'data':
         entry.on_data(input.fd, this.handed(input.bytes))
         break
-      case 'connected':
-        entry.on_connected(input.fd, input.local.host, input.local.port, input.peer.host, input.peer.port)
-        break
-      case 'connect_failed':
-        entry.on_connect_failed(input.fd, input.errno)
-        break
-      case 'accepted':
-        entry.on_accepted(input.fd, input.port, input.local.host, input.local.port, input.peer.host, input.peer.port)
-        break
-      case 'eof':
-        entry.on_eof(input.fd)
-        break
-      case 'reset':
-        entry.on_reset(input.fd, input.errno)
-        break
-      case 'drained':
-        entry.on_drained(input.fd)
-        break
-      case 'resolved':
-        entry.on_resolved(input.id, input.addresses.join(','), input.error ?? '')
-        break
       case 'file':
         this.volumes.take(input.path, input.bytes)
         break
       case 'limit':
         this.limit(input.memory, input.disk, input.container)
         break
-      case 'switches':
-        entry.on_switches(JSON.stringify(input.plan))
-        break
-      case 'observe':
-        entry.on_observe()
-        break
-      case 'breakpoints':
-        entry.on_breakpoints(JSON.stringify(input.places))
-        break
-      case 'eval':
-        entry.on_eval(input.id, input.code)
-        break
       case 'signal':
         this.signal(input.signal)
         break
+      default:
+        passToPython(entry, input)
     }
   }
 
@@ -521,8 +444,7 @@ export class PyodideProcess implements Process {
   private signal(signal: Signal): void {
     const isInit = !this.spec.hasInit && !hasRunner(this.spec.argv) && this.steps > 1
     if (this.machine.entry.on_signal(SIGNALS[signal], isInit, this.spec.inPod === true)) return
-    const message = `the program is process 1 and has no handler for ${signal}, so it ignores the signal, as in Docker, and is killed when the grace period ends. Handle it, as in signal.signal(signal.${signal}, lambda *_: sys.exit())${this.spec.inPod ? '' : ', or add `init: true` to the service'}`
-    this.outputs.push({ kind: 'problem', code: 'signal', message })
+    this.outputs.push({ kind: 'problem', code: 'signal', message: ignoredSignalText(signal, this.spec.inPod) })
   }
 
   /**
@@ -662,20 +584,4 @@ export class PyodideProcess implements Process {
       { kind: 'exit', code: 137, cause: 'limit', detail, ...(code === 'memory' && { outOfMemory: true }) },
     )
   }
-}
-
-function* partsOf(memory: SavedMemory, files: FilesCheckpoint): Iterable<Uint8Array> {
-  yield* memory.parts()
-  for (const { data } of files.entries.values()) if (data instanceof Uint8Array) yield data
-  for (const { file } of files.open) if (file.deleted) yield file.deleted.bytes
-}
-
-/**
- * Explains an error. The engine's stack can overflow before Python notices, if C code recurses without using Python's
- * own stack (docs/projects/FIDELITY.md).
- */
-function whyFailed(error: unknown): string {
-  if (error instanceof Error && /call stack|too much recursion/.test(error.message))
-    return "recursed deeper than the engine's stack goes: thousands of objects in one another, such as lists in lists"
-  return `the interpreter failed: ${error instanceof Error ? error.message.split('\n')[0] : String(error)}`
 }

@@ -1,3 +1,4 @@
+import { median } from '../../lib/median.ts'
 import { plural } from '../../lib/plural.ts'
 import { round } from '../best-attempt.ts'
 import { commonMistakes, type Results } from '../results.ts'
@@ -17,7 +18,7 @@ export function classPage({ results, look }: Report): string {
   const figures: [string, Part][] = [
     ['Learners', learners.length],
     ['Average', shares.length > 0 ? percent(mean(shares)) : '–'],
-    ['Median', shares.length > 0 ? percent(median(shares)) : '–'],
+    ['Median', shares.length > 0 ? percent(median(shares)!) : '–'],
     ['Late', results.standings.filter(({ best }) => best?.late).length],
     ['Not graded', results.ungraded.length],
     ['Not submitted', results.missing.length],
@@ -35,8 +36,6 @@ ${similarOf(results)}${mistakesOf(results)}${gradesOf(results, learners)}${missi
 }
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length
-const median = (values: readonly number[]): number =>
-  mean(values.toSorted((a, b) => a - b).slice(Math.floor((values.length - 1) / 2), Math.floor(values.length / 2) + 1))
 
 const linkTo = (learner: string): Html => html`<a href="${learnerFile(learner)}">${learner}</a>`
 

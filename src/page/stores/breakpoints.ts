@@ -1,3 +1,5 @@
+import type { WorldCommand } from '../../contract/commands.ts'
+import type { LabEvent } from '../../contract/events.ts'
 import type { SourceLine } from '../../contract/process.ts'
 import type { ProjectFiles } from './files.ts'
 import { onChange } from './follow-runs.ts'
@@ -13,17 +15,32 @@ export function breakpointsIn(ui: UiStore, files: ProjectFiles): SourceLine[] | 
   return places.length > 0 || hasCall ? places : null
 }
 
+/** Returns a function that finds a log's last command for breakpoints. It reads each event of a growing log once. */
+export function lastBreakpoints(): (events: readonly LabEvent[]) => WorldCommand | undefined {
+  let log: readonly LabEvent[] = []
+  let read = 0
+  let last: WorldCommand | undefined
+  return (events) => {
+    if (events !== log) [log, read, last] = [events, 0, undefined]
+    for (; read < log.length; read++) {
+      const event = log[read]!
+      if (event.kind === 'command' && event.command.type === 'breakpoints') last = event.command
+    }
+    return last
+  }
+}
+
 /** [DB6] Keeps the running lab's breakpoints up to date, and opens the debugger at one. Returns functions that end this. */
 export function followBreakpoints(run: RunStore, ui: UiStore, files: () => ProjectFiles): (() => void)[] {
+  const lastSent = lastBreakpoints()
   const send = (): void => {
     const { events, status } = run.getState()
     // A command would take a learner who looks at the past back there.
     if ((status !== 'running' && status !== 'paused') || ui.getState().cursor !== null) return
-    const last = events.findLast((event) => event.kind === 'command' && event.command.type === 'breakpoints')
+    const last = lastSent(events)
     const places = breakpointsIn(ui, files()) ?? (last ? [] : null)
     const command = places && ({ type: 'breakpoints', places } as const)
-    if (command && JSON.stringify(command) !== JSON.stringify(last?.kind === 'command' && last.command))
-      run.getState().send(command)
+    if (command && JSON.stringify(command) !== JSON.stringify(last)) run.getState().send(command)
   }
   /** The lab is paused because of a breakpoint. New code or a new run ends that, or it would never start. */
   let isStopped = false

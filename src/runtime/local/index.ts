@@ -18,14 +18,15 @@ import { hasLittleMemory } from '../../lib/device.ts'
 
 /** [K26] What the page remembers about this browser's memory. */
 interface MemoryRecord {
-  hasRunOut(): boolean
+  /** [K30] Whether to save memory at the cost of time. */
+  isFrugal: () => boolean
   ranOut(loss: MemoryLoss): void
 }
 
 const KILLED = machineFailure('The browser ended the sandbox. Close other tabs and programs to free memory.').message
 const REFUSED = outOfMemory().message
 
-const NO_RECORD: MemoryRecord = { hasRunOut: () => false, ranOut() {} }
+const NO_RECORD: MemoryRecord = { isFrugal: () => hasLittleMemory(navigator), ranOut() {} }
 
 /**
  * The embedded sandbox of the page. It works offline once its files are cached, and needs no account and no special
@@ -39,7 +40,7 @@ export function createLocalRuntime(
 ): SandboxRuntime {
   const lacking = lackingIn(globalThis)
   if (lacking !== null) throw lacking
-  const isFrugal = (): boolean => memory.hasRunOut() || hasLittleMemory(navigator)
+  const { isFrugal } = memory
   let downloading: SandboxAssets | null = null
   /** [K20] Ends all engines for good, once the site no longer has this tab's version. */
   const updated = new AbortController()

@@ -1,5 +1,6 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Recording } from '../../contract/recording.ts'
+import { isGrpcCall } from '../../protocols/grpc/status.ts'
 
 type Sent = EventOf<'http.request' | 'bus.produce'>
 
@@ -47,7 +48,7 @@ export class Senders {
       let step: number | undefined
       if (event.kind === 'http.request') {
         requests.push(event)
-        step = isGrpc(event) ? take(`${event.from} grpc`, event) : lastSend(event)
+        step = isGrpcCall(event) ? take(`${event.from} grpc`, event) : lastSend(event)
       } else if (event.kind === 'bus.produce') {
         // SQS and SNS get their messages by HTTP.
         const carrier = requests.at(-1)
@@ -63,6 +64,3 @@ export class Senders {
     return this.#steps.get(sent) ?? -1
   }
 }
-
-const isGrpc = ({ headers }: EventOf<'http.request'>): boolean =>
-  headers.some(([name, value]) => name === 'content-type' && value.startsWith('application/grpc'))

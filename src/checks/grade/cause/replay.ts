@@ -1,5 +1,6 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import type { CheckResult } from '../../../contract/grade.ts'
+import type { Observed } from '../../../contract/process.ts'
 import type { FreshWorlds } from '../fresh-worlds.ts'
 import { isOutcome } from '../request-sender.ts'
 import { readObservation, type Observation } from './observations.ts'
@@ -11,6 +12,22 @@ const MOST_OBSERVATIONS = 100_000
 export interface Replayed {
   log: readonly LabEvent[]
   observations: readonly Observation[]
+}
+
+/** Collects what programs report, up to a limit. */
+class Collector {
+  readonly observations: Observation[] = []
+  #count = 0
+
+  get isFull(): boolean {
+    return this.#count > MOST_OBSERVATIONS
+  }
+
+  readonly add = (observed: Observed): void => {
+    this.#count++
+    const one = this.isFull ? null : readObservation(observed)
+    if (one) this.observations.push(one)
+  }
 }
 
 /**
@@ -26,13 +43,9 @@ export async function replay(
   if (original.length > MOST_EVENTS) return null
   const { world } = await worlds.fresh(seed)
   if (!world.observe) return null
-  const observations: Observation[] = []
-  let count = 0
-  const isTooLong = (): boolean => count > MOST_OBSERVATIONS || world.log.events.length > 2 * MOST_EVENTS
-  world.observe((observed) => {
-    const one = ++count > MOST_OBSERVATIONS ? null : readObservation(observed)
-    if (one) observations.push(one)
-  })
+  const collector = new Collector()
+  const isTooLong = (): boolean => collector.isFull || world.log.events.length > 2 * MOST_EVENTS
+  world.observe(collector.add)
   try {
     for (const event of original.slice(world.log.events.length)) {
       if (event.kind !== 'command') continue
@@ -46,18 +59,14 @@ export async function replay(
   const log = [...world.log.events]
   const now = outcomesIn(log)
   const isSame = [...outcomesIn(original)].every(([request, outcome]) => now.get(request) === outcome)
-  return isSame && !isTooLong() ? { log, observations } : null
+  return isSame && !isTooLong() ? { log, observations: collector.observations } : null
 }
 
 /** [G40] Starts the lab once more, observed from its first line on. */
 export async function replayStart(worlds: FreshWorlds, seed: number): Promise<Replayed | null> {
-  const observations: Observation[] = []
-  let count = 0
-  const log = await worlds.observeStart(seed, (observed) => {
-    const one = ++count > MOST_OBSERVATIONS ? null : readObservation(observed)
-    if (one) observations.push(one)
-  })
-  return count > MOST_OBSERVATIONS ? null : { log, observations }
+  const collector = new Collector()
+  const log = await worlds.observeStart(seed, collector.add)
+  return collector.isFull ? null : { log, observations: collector.observations }
 }
 
 const outcomesIn = (log: readonly LabEvent[]): Map<string, number> =>
