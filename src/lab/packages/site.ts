@@ -30,7 +30,7 @@ export interface ServedPackage extends SitePackage {
 }
 
 export interface Site {
-  /** The packages of the sandbox. Only projects need their requirements. */
+  /** The packages of the sandbox. Their requirements matter if a service asks for one with an extra. */
   here: readonly { name: string; version: string; requires?: readonly string[] }[]
   packages: readonly SitePackage[]
   /** The packages that this browser has downloaded. Only projects use them. */

@@ -33,18 +33,18 @@ function archive(key: string): Promise<Uint8Array> {
 
 /** The packages that the page has for a lesson or for a project. */
 export async function siteFor(use: PackUse): Promise<Site> {
-  const here = tabManifest<ImageManifest>(new URL('sandbox/', document.baseURI).href).then((image) => image.packages)
-  if (use === 'lesson') return { here: await here, packages, get: archive }
-  const [builtIn, { default: extras }, { downloadedArchive, listDownloaded }] = await Promise.all([
-    here,
+  const [image, { default: extras }, downloads] = await Promise.all([
+    tabManifest<ImageManifest>(new URL('sandbox/', document.baseURI).href),
     import('virtual:package-extras'),
-    import('./downloaded-packages.ts'),
+    use === 'project' ? import('./downloaded-packages.ts') : null,
   ])
+  const here = image.packages.map((one) => ({ ...one, requires: extras[one.name] ?? [] }))
+  if (downloads === null) return { here, packages, get: archive }
   return {
-    here: builtIn.map((one) => ({ ...one, requires: extras[one.name] ?? [] })),
+    here,
     packages,
-    downloaded: await listDownloaded(),
-    get: (key) => (packages.some((one) => one.key === key) ? archive(key) : downloadedArchive(key)),
+    downloaded: await downloads.listDownloaded(),
+    get: (key) => (packages.some((one) => one.key === key) ? archive(key) : downloads.downloadedArchive(key)),
   }
 }
 
