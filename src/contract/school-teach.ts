@@ -211,6 +211,15 @@ export interface Policy {
   extraMinutes: number
 }
 
+/** Says why the rules of the lesson with this title make no sense; '' if they do. */
+export function nonsenseIn({ opens, due, late, penaltyPerDay }: Policy, title: string): string {
+  if (penaltyPerDay > 0 && late === 1)
+    return `“${title}”: late work cannot lose anything while it is worth at least 100%. Lower that figure.`
+  if (opens !== null && due !== null && due < opens)
+    return `“${title}” would be due before it opens. Change one of the two dates.`
+  return ''
+}
+
 /** `isOwn`: an instructor has set it, in place of the course's. `revision`: what a change of it `follows`. */
 export type ClassPolicies = Record<string, Policy & { isOwn: boolean; revision: number }>
 
@@ -265,7 +274,7 @@ export type HistoryEntry = {
   lesson: string | null
 } & (
   | { kind: 'policy'; policy: Policy | null }
-  | { kind: 'decision'; decision: Decision }
+  | { kind: 'decision'; decision: Decision; removesPoints?: true }
   | { kind: 'submission' | EventKind; text: string }
 )
 export const ENTRIES_IN_A_PAGE = 100

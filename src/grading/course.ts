@@ -8,6 +8,9 @@ import { isSitting } from '../course/sitting/plan.ts'
 import { editionsOf } from './editions/course.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { loadNamed, openCourse, problemsUnder, withoutRepeats } from '../node/find-lessons.ts'
+import { plain } from '../lib/terminal-text.ts'
+import { problemText } from '../node/errors.ts'
+import { warnOnce } from '../node/warnings.ts'
 import { readLock } from '../node/python-sources.ts'
 import { faultlineVersion } from '../node/versions.ts'
 import { digest, type GradedLesson } from './grader.ts'
@@ -87,6 +90,10 @@ export async function gradedLessons(
     ids: loaded.map(({ lesson }) => lesson.id),
     with: async (withheld) => new Map(await Promise.all(loaded.map((one) => graded(one, withheld)))),
   }
+}
+
+export function warnOfHarmless({ harmless }: GradedLessons): void {
+  for (const problem of harmless) warnOnce(plain(`warning (grading goes on): ${problemText(problem)}`))
 }
 
 /** A lesson's world.ts, and the files that it may import. */

@@ -1,12 +1,9 @@
 import path from 'node:path'
 import type { Lesson } from '../contract/lesson.ts'
 import { loadLessons } from '../course/lesson/load.ts'
-import { problemText } from '../node/errors.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { plain } from '../lib/terminal-text.ts'
-import { warnOnce } from '../node/warnings.ts'
 import { attemptsOf, type Attempt, type Rules } from './attempts.ts'
-import { gradedLessons } from './course.ts'
+import { gradedLessons, warnOfHarmless } from './course.ts'
 import { Decisions } from './instructor-decisions.ts'
 import { Catalogue } from './intake/catalogue.ts'
 import { readSubmissions } from './intake/submissions.ts'
@@ -53,7 +50,7 @@ export interface Class {
 export async function readClass(place: string, inputs: ClassInputs, scratch: string): Promise<Class> {
   const { gradebook, rosters, timetables } = await readTables(inputs)
   const course = await gradedLessons(inputs.course, inputs.lesson)
-  for (const problem of course.harmless) warnOnce(plain(`warning (grading goes on): ${problemText(problem)}`))
+  warnOfHarmless(course)
   const beside = inputs.lesson === undefined ? [] : await lessonsBeside(course.folder)
   const others = beside.filter(({ id }) => !course.ids.includes(id))
   const ids = [...course.ids, ...others.map(({ id }) => id)]

@@ -267,6 +267,12 @@ test('[SC25] [SC5] [SC64] a term’s dates are filled in, saved together and cop
   await button(owner, 'Move them').click()
   await owner.getByLabel('Attempts: Validation and errors').fill('2')
   await review(owner, 'dates')
+  const opens = owner.getByLabel('Opens: Validation and errors')
+  await opens.fill('2042-01-01T09:00')
+  await expect(owner.getByRole('alert')).toContainText('“Validation and errors” would be due before it opens')
+  await review(owner, 'due-before-it-opens')
+  await opens.fill('')
+  await expect(owner.getByRole('alert')).toBeHidden()
 
   // The edits outlive the page, and the browser asks before it closes.
   await owner.goto(`${school.origin}/#/school`)

@@ -115,6 +115,13 @@ it('[SC5] keeps every decision with who and why, and lets nobody overwrite one u
     { kind: 'decision', by: 'instructor', reason: 'The file was cut off.', learner: { name: 'Learner' } },
     { kind: 'submission', text: 'Handed in: 4 of 11.' },
   ])
+
+  for (const comment of ['Good.', 'Very good.']) {
+    test.time += 1
+    await test.json(instructor, 'PUT', cell, { ...NO_DECISION, comment })
+  }
+  const history = await test.json<HistoryEntry[]>(assistant, 'GET', `${path}/history?user=${learner.id}`)
+  expect(history.filter((entry) => 'removesPoints' in entry)).toEqual([history[1]])
 })
 
 it('[SC4] a hand-in counts from when it arrived, however long the school then takes', async () => {

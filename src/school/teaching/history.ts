@@ -37,11 +37,29 @@ async function decisions({ db, classId, user, lesson, most }: Sought): Promise<U
   const rows = await db
     .selectFrom('decisions')
     .selectAll()
+    .select((the) =>
+      the
+        .selectFrom('decisions as earlier')
+        .select('earlier.points')
+        .whereRef('earlier.class_id', '=', 'decisions.class_id')
+        .whereRef('earlier.user_id', '=', 'decisions.user_id')
+        .whereRef('earlier.lesson', '=', 'decisions.lesson')
+        .whereRef('earlier.id', '<', 'decisions.id')
+        .orderBy('earlier.id', 'desc')
+        .limit(1)
+        .as('points_before'),
+    )
     .where((is) => is.and({ class_id: classId, ...(user && { user_id: user }), ...(lesson && { lesson }) }))
     .orderBy('id', 'desc')
     .limit(most)
     .execute()
-  return rows.map((row) => ({ ...loggedIn(row), user: row.user_id, kind: 'decision', decision: decisionOf(row) }))
+  return rows.map((row) => ({
+    ...loggedIn(row),
+    user: row.user_id,
+    kind: 'decision',
+    decision: decisionOf(row),
+    ...(row.points === null && row.points_before !== null && { removesPoints: true }),
+  }))
 }
 
 async function events({ db, classId, user, lesson, most }: Sought): Promise<Unnamed[]> {

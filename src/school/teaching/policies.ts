@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
-import type { ClassPolicies, Policy } from '../../contract/school-teach.ts'
+import { nonsenseIn, type ClassPolicies, type Policy } from '../../contract/school-teach.ts'
 import type { SyllabusEntry } from '../course/entry.ts'
 import type { Db } from '../database/tables.ts'
 import { grantExtraTime } from '../exams/extra-time.ts'
@@ -34,16 +34,6 @@ export interface PolicyChange {
   follows?: number | undefined
 }
 
-function refuseNonsense({ title }: SyllabusEntry, { opens, due, late, penaltyPerDay }: Policy): void {
-  if (penaltyPerDay > 0 && late === 1)
-    throw new HttpError(
-      422,
-      `“${title}”: late work cannot lose anything while it is worth at least 100%. Lower that figure.`,
-    )
-  if (opens !== null && due !== null && due < opens)
-    throw new HttpError(422, `“${title}” would be due before it opens. Change one of the two dates.`)
-}
-
 /** [SC5, SC25] Records new rules for some lessons of a class: all of them, or none. `db` is a transaction. */
 export async function recordPolicies(
   school: School,
@@ -62,7 +52,8 @@ export async function recordPolicies(
       )
     const next = policy === null ? lesson.policy : { ...present, ...policy }
     if (policy === null ? !isOwn : isOwn && isDeepStrictEqual(next, present)) continue
-    if (policy !== null) refuseNonsense(lesson, next)
+    const nonsense = policy === null ? '' : nonsenseIn(next, lesson.title)
+    if (nonsense !== '') throw new HttpError(422, nonsense)
     await db
       .insertInto('policies')
       .values({

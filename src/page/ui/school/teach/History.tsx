@@ -26,7 +26,9 @@ const KINDS: Record<HistoryEntry['kind'], string> = {
 
 function textOf(entry: HistoryEntry): string {
   if (entry.kind === 'policy') return entry.policy ? policyText(entry.policy) : 'Back to the course’s rules'
-  return entry.kind === 'decision' ? decisionText(entry.decision) || 'No exception any more' : entry.text
+  if (entry.kind !== 'decision') return entry.text
+  const left = decisionText(entry.decision) || 'No exception any more'
+  return entry.removesPoints ? `Points by hand removed · ${left}` : left
 }
 
 /** [SC5] Who changed what, when and why. */

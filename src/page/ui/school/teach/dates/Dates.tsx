@@ -1,7 +1,8 @@
 import { useState } from 'react'
-import type { ClassPolicies } from '../../../../../contract/school-teach.ts'
+import { nonsenseIn, type ClassPolicies } from '../../../../../contract/school-teach.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Button } from '../../../design/index.ts'
+import { Problem } from '../../parts.tsx'
 import { useResource } from '../../use-school.ts'
 import { closeDialog } from '../close-dialog.ts'
 import { Confirm } from '../Confirm.tsx'
@@ -12,7 +13,7 @@ import { useClass } from '../use-class.ts'
 import { useParts } from '../use-parts.ts'
 import { useView } from '../view.ts'
 import styles from './dates.module.css'
-import { rowOf, withTyped, type Row } from './edits.ts'
+import { edited, rowOf, withTyped, type Row } from './edits.ts'
 import { SaveDialog } from './SaveDialog.tsx'
 import { TermTable } from './TermTable.tsx'
 import { FillColumn, MoveDates, TakeRules } from './Tools.tsx'
@@ -35,6 +36,13 @@ export function Dates() {
     onType: (changes: Record<string, Partial<Row>>) => setEdits(withTyped(edits, policies, changes)),
   }
   const count = Object.keys(edits).length
+  const nonsense = parts
+    .flatMap(({ lessons }) => lessons)
+    .map(({ lesson, title }) => {
+      const typed = edits[lesson]?.typed
+      return typed ? nonsenseIn(edited(policies[lesson]!, typed), title) : ''
+    })
+    .find((text) => text !== '')
   const saved = () => {
     setEdits({})
     closeDialog(() => setStep('saved'))
@@ -67,6 +75,7 @@ export function Dates() {
       </form>
       {isInstructor && (
         <div className={styles.bar}>
+          <Problem text={step === 'saving' ? '' : (nonsense ?? '')} />
           <p role="status">
             {count > 0
               ? `${plural(count, 'lesson')} changed, not saved yet`
