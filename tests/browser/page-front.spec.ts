@@ -1,5 +1,6 @@
 import { readCourse } from '../../src/course/lesson/course.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
+import { PHONE } from './page.ts'
 import { expect, test } from './test.ts'
 
 /** The first page and the progress page, on a laptop. */
@@ -72,6 +73,30 @@ test('[U45] the core path hides further study, and is remembered', async ({ page
   await page.reload()
   await expect(page.getByRole('link', { name: /Authentication with JWTs/ })).toBeVisible()
   await expect(further).toHaveCount(0)
+})
+
+test('[U45] [D26] a lesson counts along the chosen path, and says how to test out', async ({ page }) => {
+  await page.goto('./')
+  await page.getByRole('region', { name: 'The core path' }).getByRole('checkbox').check()
+  const part = page.getByRole('region', { name: /REST APIs with FastAPI/ })
+  await part.getByRole('link', { name: 'Test out' }).click()
+  await expect(page.getByRole('alert').filter({ hasText: 'To test out of “REST APIs with FastAPI”' })).toBeVisible()
+  const { lessons, further } = readCourse(ROOT)
+  // The first is the optional primer.
+  const count = lessons.filter(({ id }) => id.startsWith('01-') && !further.has(id)).length - 1
+  await expect(page.getByText(`Lesson ${count} of ${count}`)).toBeVisible()
+})
+
+test('a phone has the daily review in the one row of its navigation', async ({ page }) => {
+  await page.setViewportSize(PHONE)
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.goto('./')
+  const links = page.getByRole('navigation', { name: 'Course' }).getByRole('link')
+  await expect(links).toHaveText(['Playground', 'Incident of the day', 'Daily review', 'Progress', 'Glossary'])
+  await page.locator('samp').waitFor()
+  await page.screenshot({ path: test.info().outputPath('phone.png') })
+  const tops = await links.evaluateAll((all) => all.map((link) => link.getBoundingClientRect().top))
+  expect(new Set(tops).size).toBe(1)
 })
 
 test('[D26] [A19] testing out of every part ends the core path, with a certificate that says so', async ({ page }) => {

@@ -55,6 +55,12 @@ it('[U45] the core path passes over further study, and ends at the certificate',
   const next = (byLesson: ReturnType<typeof done>, corePath: boolean) =>
     nextLesson(pathThrough(marked, byLesson, corePath), 'a', byLesson)?.id
   expect([next(done('a'), false), next(done('a'), true)]).toEqual(['b', 'c'])
+  expect([placeText(marked, 'a'), ...['a', 'b', 'gone'].map((id) => placeText(marked, id, true))]).toEqual([
+    'Lesson 1 of 2',
+    'Lesson 1 of 1',
+    'Further study',
+    '',
+  ])
   const path = pathThrough(marked, done('a', 'c'), true, 'c')
   expect(wayOn(path, 'c', done('a', 'c')).path).toBe('/certificate')
   expect(standingIn(path, done('a', 'c'))).toMatchObject({ lessons: 2, finished: 2, minutesLeft: 0 })
@@ -76,7 +82,7 @@ it('[D19] an optional lesson is passed over, and nothing requires it', () => {
   const primed = [...cards, { ...card('primer', 1, 0), isOptional: true as const }]
   const begun = { primer: { ...done('primer')['primer']!, passed: [] } }
   expect([nextLesson(primed, '', {})?.id, nextLesson(primed, 'primer', begun)?.id]).toEqual(['a', 'primer'])
-  expect(['primer', 'a'].map((id) => placeText(placeOf(primed, id)!))).toEqual(['Optional', 'Lesson 1 of 2'])
+  expect(['primer', 'a'].map((id) => placeText(primed, id))).toEqual(['Optional', 'Lesson 1 of 2'])
   expect(wayOn(primed, 'primer', {}).path).toBe('/lesson/a')
   const all = done('a', 'b', 'c')
   expect(wayOn(primed, 'c', all).path).toBe('/certificate')

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { Link, useRoute } from 'wouter'
 import { useAppStores } from '../../stores/index.ts'
 import { Brand } from '../brand/Brand.tsx'
@@ -18,7 +19,11 @@ export function CourseHeader() {
       <ThemeButton />
       <nav className={styles.pages} aria-label="Course">
         <PageLink href="/playground">Playground</PageLink>
-        {hasIncident && <PageLink href="/today">Incident of the day</PageLink>}
+        {hasIncident && (
+          <PageLink href="/today">
+            Incident<span className={styles.rest}> of the day</span>
+          </PageLink>
+        )}
         <PageLink href="/review">Daily review</PageLink>
         <PageLink href="/progress">Progress</PageLink>
         <PageLink href="/glossary">Glossary</PageLink>
@@ -29,7 +34,7 @@ export function CourseHeader() {
   )
 }
 
-function PageLink({ href, children }: { href: string; children: string }) {
+function PageLink({ href, children }: { href: string; children: ReactNode }) {
   const [isHere] = useRoute(href)
   return (
     <Link href={href} className={styles.link} aria-current={isHere ? 'page' : undefined}>

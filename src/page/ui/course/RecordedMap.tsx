@@ -1,4 +1,4 @@
-import { useLayoutEffect, useState } from 'react'
+import { Fragment, useLayoutEffect, useState } from 'react'
 import { clockText } from '../../../views/reducers/units.ts'
 import { LessonStoresProvider } from '../../stores/index.ts'
 import { playBack, type Recording } from '../../stores/playback.ts'
@@ -7,6 +7,15 @@ import { ServiceMap } from '../panels/index.ts'
 import recorded from './recorded-run.json'
 import { end, speed } from './recorded-story.ts'
 import styles from './RecordedRun.module.css'
+
+/** JSON has no spaces, so this lets its lines break after commas. */
+const withBreaks = (json: string) =>
+  json.split(/(?<=,)/).map((piece, i) => (
+    <Fragment key={i}>
+      {piece}
+      <wbr />
+    </Fragment>
+  ))
 
 const recording = recorded as unknown as Recording
 const responses = recording.events.flatMap((event) =>
@@ -43,7 +52,7 @@ export default function RecordedMap({ now }: { now: number }) {
           <span>No response yet</span>
         ) : (
           <samp>
-            <b data-meaning={meaningOf(latest.status)}>{latest.status}</b> {latest.body.text}
+            <b data-meaning={meaningOf(latest.status)}>{latest.status}</b> {withBreaks(latest.body.text)}
           </samp>
         )}
       </p>

@@ -1,6 +1,7 @@
 import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
 import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
+import { tell } from '../design/Toast.tsx'
 import { coreOf, testedOutOf } from './next-lesson.ts'
 
 /** [D26] Offers to test out of a part, or says that the learner has. */
@@ -11,10 +12,14 @@ export function TestOut({ part, className }: { part: string; className?: string 
   const skipped = testedOutOf(cards, byLesson).length
   if (skipped > 0) return <p className={className}>Tested out: you can skip {countText(skipped, 'lesson')}.</p>
   if (test === undefined || coreOf(cards).every((card) => card === test || isComplete(byLesson[card.id]))) return null
+  const explain = () => tell(`To test out of “${test.part.title}”, pass all the checks of this lesson.`)
   return (
     <p className={className}>
-      Know this already? <Link href={`/lesson/${test.id}`}>Test out</Link> in about {test.minutes} min, and skip the
-      other core lessons.
+      Know this already?{' '}
+      <Link href={`/lesson/${test.id}`} onClick={explain}>
+        Test out
+      </Link>{' '}
+      in about {test.minutes} min, and skip the other core lessons.
     </p>
   )
 }

@@ -36,8 +36,16 @@ export interface LessonPosition {
 /** Whether a lesson is the last of its part. The part's review comes next, unless the part has only this lesson. */
 export const isFollowedByReview = ({ number, of }: LessonPosition): boolean => number === of && number > 1
 
-export const placeText = ({ number, of, isOfClass }: LessonPosition): string =>
-  isOfClass ? 'For your class' : number === 0 ? 'Optional' : `Lesson ${number} of ${of}`
+/** [U45] Says where a lesson is in its part, or on the part's core path. Returns '' if it is not in the course. */
+export function placeText(cards: readonly LessonCard[], id: string, corePath?: boolean): string {
+  const place = placeOf(
+    cards.filter((card) => !(corePath && card.isFurther)),
+    id,
+  )
+  if (place === null) return cards.some((card) => card.id === id) ? 'Further study' : ''
+  if (place.isOfClass) return 'For your class'
+  return place.number === 0 ? 'Optional' : `Lesson ${place.number} of ${place.of}`
+}
 
 /** Returns a lesson's place in the course; null if it is not in the course, such as a folder. */
 export function placeOf(cards: readonly LessonCard[], id: string): LessonPosition | null {

@@ -3,7 +3,7 @@ import type { Lesson, LessonCard } from '../../../contract/lesson.ts'
 import type { Settings } from '../../stores/settings.ts'
 import brand from '../brand/Brand.module.css'
 import { MARK } from '../brand/mark.ts'
-import { placeOf, placeText } from '../course/lesson-position.ts'
+import { placeText } from '../course/lesson-position.ts'
 import header from '../workbench/Header.module.css'
 import { isTextFolded, textShare } from '../workbench/layout.ts'
 import { PHONE } from '../common/phone.ts'
@@ -13,7 +13,8 @@ import { textHtml } from '../lesson/text-html.ts'
 import styles from '../workbench/Page.module.css'
 
 /** The reader's settings that affect how a text looks. */
-export type TextSettings = Pick<Settings, 'layout' | 'folded' | 'reading' | 'tabs'>
+export type TextSettings = Pick<Settings, 'layout' | 'folded' | 'reading' | 'tabs'> &
+  Partial<Pick<Settings, 'corePath'>>
 
 export interface CourseOutline {
   title: string
@@ -35,7 +36,7 @@ export function pageHtml(lesson: Lesson, { title, cards }: CourseOutline, settin
 <div class="${styles.page}">
   <header class="${header.header}">
     ${brandHtml(escapeHtml(title || 'Faultline'), isPhone)}
-    ${titleHtml(lesson, cards)}
+    ${titleHtml(lesson, placeText(cards, lesson.id, settings.corePath))}
   </header>
   <main class="${styles.early}" aria-busy="true">${isPhone ? text : inPanes(text, settings)}</main>
 </div>`
@@ -49,14 +50,13 @@ const brandHtml = (name: string, isPhone: boolean): string => `
   <span class="${brand.name}${isPhone ? ' visually-hidden' : ''}">${name}</span>
 </a>`
 
-function titleHtml({ id, part, title }: Lesson, cards: readonly LessonCard[]): string {
-  const place = placeOf(cards, id)
+function titleHtml({ part, title }: Lesson, place: string): string {
   return `
 <div class="${header.crumbs}">
   <span class="${header.part}">${part.order > 0 ? `${part.order} ` : ''}${escapeHtml(part.title)}</span>
   <span class="${header.slash}" aria-hidden="true">/</span>
   <h1 class="${header.title}" title="${escapeHtml(title)}">${escapeHtml(title)}</h1>
-  ${place === null ? '' : `<span class="${header.place}">${placeText(place)}</span>`}
+  ${place && `<span class="${header.place}">${place}</span>`}
 </div>`
 }
 

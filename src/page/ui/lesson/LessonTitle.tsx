@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { placeText } from '../course/lesson-position.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { useLessonPosition } from '../course/use-lesson-position.ts'
+import { useAppStores, useSettings } from '../../stores/index.ts'
 import styles from '../workbench/Header.module.css'
 
 export function LessonTitle({
@@ -11,7 +11,8 @@ export function LessonTitle({
   lesson: Pick<Lesson, 'id' | 'part' | 'title'>
   children?: ReactNode
 }) {
-  const place = useLessonPosition(id)
+  const corePath = useSettings((settings) => settings.corePath)
+  const place = placeText(useAppStores().cards, id, corePath)
   return (
     <div className={styles.crumbs}>
       <span className={styles.part}>{part.order > 0 ? `${part.order} ${part.title}` : part.title}</span>
@@ -21,7 +22,7 @@ export function LessonTitle({
       <h1 className={styles.title} title={title}>
         {title}
       </h1>
-      {place !== null && <span className={styles.place}>{placeText(place)}</span>}
+      {place !== '' && <span className={styles.place}>{place}</span>}
       {children}
     </div>
   )

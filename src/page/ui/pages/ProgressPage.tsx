@@ -6,7 +6,7 @@ import { CertificateSection } from '../course/CertificateSection.tsx'
 import { BackupSection } from '../backup/BackupSection.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { LessonBar } from '../course/LessonBar.tsx'
-import { groupByPart, inOrder, placeOf, placeText, type CoursePart } from '../course/lesson-position.ts'
+import { groupByPart, inOrder, placeText, type CoursePart } from '../course/lesson-position.ts'
 import cta from '../course/MainLink.module.css'
 import { finishedText, lengthText, nextLesson, pathThrough, standingIn, testedOutOf } from '../course/next-lesson.ts'
 import { Incidents, Results } from '../course/Results.tsx'
@@ -93,12 +93,11 @@ function NextStep() {
         <p>A part has a record to print or save once you have passed all its lessons.</p>
       </section>
     )
-  const place = placeOf(cards, next.id)!
   return (
     <section className={styles.next} aria-labelledby="next">
       <h2 id="next">Next: {next.title}</h2>
       <p>
-        Part {place.part.order}, {placeText(place).toLowerCase()} · {next.minutes} min
+        Part {next.part.order}, {placeText(cards, next.id, isCore).toLowerCase()} · {next.minutes} min
       </p>
       <Link href={`/lesson/${next.id}`} className={cta.link}>
         {Object.keys(byLesson).length === 0 ? 'Start' : 'Continue'}
