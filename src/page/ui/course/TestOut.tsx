@@ -1,7 +1,6 @@
 import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
 import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
-import { tell } from '../design/Toast.tsx'
 import { coreOf, testedOutOf } from './next-lesson.ts'
 
 /** [D26] Offers to test out of a part, or says that the learner has. */
@@ -12,7 +11,12 @@ export function TestOut({ part, className }: { part: string; className?: string 
   const skipped = testedOutOf(cards, byLesson).length
   if (skipped > 0) return <p className={className}>Tested out: you can skip {countText(skipped, 'lesson')}.</p>
   if (test === undefined || coreOf(cards).every((card) => card === test || isComplete(byLesson[card.id]))) return null
-  const explain = () => tell(`To test out of “${test.part.title}”, pass all the checks of this lesson.`)
+  // Toasts come with the lesson's code, which the first page does without. The lesson reports it if that cannot be loaded.
+  const explain = () =>
+    void import('../design/Toast.tsx').then(
+      ({ tell }) => tell(`To test out of “${test.part.title}”, pass all the checks of this lesson.`),
+      () => {},
+    )
   return (
     <p className={className}>
       Know this already?{' '}
