@@ -1,5 +1,5 @@
 title: Models in services
-topics: [Model serving, Anomaly detection, Canary releases, Training, Streaming, Token budgets, Tools, Retrieval]
+topics: [Model serving, Canaries, Training, Language models, Retrieval]
 opening: |
   When will my order arrive? Is this sensor broken? Will this customer come back? Questions like these are hard to
   answer with hand-written rules, but a machine-learning model can learn the answers from examples.
