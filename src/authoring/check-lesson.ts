@@ -32,6 +32,8 @@ export interface CheckOptions {
   quick?: boolean
   /** Write the checks that each mutant fails into its mutant.yaml, and those that the starter passes into lesson.md. */
   fix?: boolean
+  /** With `fix`, says which mutants' files may be written. By default, all. */
+  mayFix?: (mutant: string) => boolean
   /** For the further variants of a lesson: with `fix`, write only the guards. */
   isFurtherVariant?: boolean
   /** Runs the checks of a variant; replaces the default. */
@@ -139,7 +141,7 @@ async function checkVariant(
   )
   const { verdict, logs } = found.value
   const judged =
-    options.fix && !options.isFurtherVariant
+    options.fix && !options.isFurtherVariant && (options.mayFix?.(variant.name) ?? true)
       ? await fixMutant(host, variant, verdict)
       : narrow(variant, verdict, options)
   const { guards, problems } = await guardsOf(host, variant, loaded, verdict, options)

@@ -34,12 +34,10 @@ export async function rewriteMutantsAsDiffs(
     const diffs = Object.keys(own).flatMap((path) => {
       const [before, after] = [textOf(solved, path), textOf(own, path)]
       if (before === undefined || after === undefined) return []
-      const diffWith = (context: number): string => unifiedDiff(path, before, after, context)
-      const context = CONTEXTS.find((lines) =>
-        (loaded.variants ?? [loaded]).every((variant) => reproduces(variant, name, path, diffWith(lines))),
+      const diff = shortestDiff(path, before, after, (tried) =>
+        (loaded.variants ?? [loaded]).every((variant) => reproduces(variant, name, path, tried)),
       )
-      const diff = context === undefined ? undefined : diffWith(context)
-      return diff === undefined || (diff.length > after.length && after.length > 1000) ? [] : [{ path, diff }]
+      return diff === undefined ? [] : [{ path, diff }]
     })
     const text = (textOf(own, MUTANT_DIFF) ?? '').replace(/[^\n]$/, '$&\n') + diffs.map(({ diff }) => diff).join('')
     if (diffs.length === 0 || text === '') continue
@@ -48,6 +46,18 @@ export async function rewriteMutantsAsDiffs(
     rewritten.push(name)
   }
   return rewritten
+}
+
+/** Returns the diff with the least context that `fits`; undefined if there is none, or if the whole file is shorter. */
+export function shortestDiff(
+  path: string,
+  before: string,
+  after: string,
+  fits: (diff: string) => boolean,
+): string | undefined {
+  const context = CONTEXTS.find((lines) => fits(unifiedDiff(path, before, after, lines)))
+  const diff = context === undefined ? undefined : unifiedDiff(path, before, after, context)
+  return diff !== undefined && diff.length > after.length && after.length > 1000 ? undefined : diff
 }
 
 /** Returns '' if nothing has changed. */

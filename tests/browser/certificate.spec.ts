@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { newLessonFiles } from '../../src/cli/new/skeleton.ts'
+import { newLessonFiles } from '../../src/authoring/skeleton.ts'
 import { serve, type RunningServer } from '../../src/publish/site/serve.ts'
 import { withFingerprint, type Evidence, type Work } from '../../src/course/certify/self-study/evidence.ts'
 import { readCertificate, writeCertificate } from '../../src/course/certify/self-study/file.ts'

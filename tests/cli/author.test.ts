@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
-import { CheckMemory } from '../../src/cli/author/incremental-checks.ts'
+import { CheckMemory } from '../../src/authoring/incremental-checks.ts'
 import type { AuthorState } from '../../src/cli/author/state.ts'
-import { testsIn } from '../../src/cli/author/tests-in.ts'
+import { testsIn } from '../../src/authoring/tests-in.ts'
 import type { RunChecks } from '../../src/authoring/run-checks.ts'
 import type { CheckRequest, CheckResult } from '../../src/contract/grade.ts'
 import type { SandboxRuntime } from '../../src/contract/runtime.ts'
@@ -84,6 +84,18 @@ describe('what a change can affect', () => {
       'all',
       'all',
     ])
+  })
+
+  it('[G14] does not take the results of a step’s checks for those of all', async () => {
+    const calls: unknown[] = []
+    const memory = new CheckMemory(async (_runtime, { names }) => {
+      calls.push(names)
+      return { verdict: verdictOf([], ''), logs: new Map() }
+    })
+    const run = runRequest({}, { services: [], volumes: [], networks: [] } as unknown as CheckRequest['run']['lab'], 1)
+    const request = { run, checks: { 'checks/test_a.py': CHECKS }, seeds: [1] }
+    for (const one of [{ ...request, names: ['test_one'] }, request]) await memory.run({} as SandboxRuntime, one, null)
+    expect(calls).toEqual([['test_one'], undefined])
   })
 })
 

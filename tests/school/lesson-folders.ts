@@ -1,4 +1,4 @@
-import { newLessonFiles } from '../../src/cli/new/skeleton.ts'
+import { newLessonFiles } from '../../src/authoring/skeleton.ts'
 import type { Files } from '../../src/contract/files.ts'
 import type { LessonFolder } from '../../src/contract/lesson-folder.ts'
 

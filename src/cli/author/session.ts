@@ -9,7 +9,7 @@ import { problemText } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { LessonLocation } from '../../node/find-lessons.ts'
 import { siteCourse, type SiteCourse } from '../../publish/site/course.ts'
-import { CheckMemory } from './incremental-checks.ts'
+import { CheckMemory } from '../../authoring/incremental-checks.ts'
 import { withReport, withVariant, type AuthorState } from './state.ts'
 import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
 

@@ -5,9 +5,8 @@ import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
 import { PREFIX } from '../../course/lesson/lesson-names.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
-import { checkLesson, type CheckOptions, type LessonReport } from '../../authoring/check-lesson.ts'
-import { mutantsInTurn } from '../../authoring/mutants-in-turn.ts'
-import { checkReviews } from '../../authoring/check-reviews.ts'
+import type { CheckOptions, LessonReport } from '../../authoring/check-lesson.ts'
+import { proveLesson } from '../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
 import { lessonsIn } from '../../node/lessons-in.ts'
 import { sayReads, variantReporter } from '../output/variants.ts'
@@ -139,38 +138,13 @@ async function checkOne(
     }
     const sayVariant = variantPrinter(options)
     const tell = (variant: VariantReport): void => inTurn(() => sayVariant(variant))
-    const withReviews = async (report: LessonReport): Promise<LessonReport> => {
-      for (const running of checkReviews(host, loaded, options.results)) {
-        const review = await running
-        tell(review)
-        report.variants.push(review)
-        report.ok &&= review.ok
-      }
-      return report
-    }
-    if (options.reviews && loaded.problems.length === 0)
-      return await withReviews({ id, title, broken: [], variants: [], ok: true, wants: [], notes: [] })
-    const report = await checkLesson(host, loaded, options, tell)
-    for (const [i, other] of (loaded.variants ?? []).entries()) {
-      if (i === 0 || report.broken.length > 0) continue
-      line(
-        dim(
-          `  variant ${i + 1} of ${loaded.variants!.length}: ${Object.entries(other.drawn ?? {})
-            .map(([name, value]) => `${name} ${value}`)
-            .join(', ')}`,
-        ),
-      )
-      const { variants, ok } = await checkLesson(
-        host,
-        options.mutant === undefined ? mutantsInTurn(other, i, loaded.variants!.length) : other,
-        { ...options, isFurtherVariant: true },
-        tell,
-      )
-      report.variants.push(...variants)
-      report.ok &&= ok
-    }
-    const isWhole = options.mutant === undefined && options.only === undefined && !options.solution && !options.steps
-    if (isWhole && report.broken.length === 0) await withReviews(report)
+    const report = await proveLesson(host, loaded, options, {
+      variant: tell,
+      drawn(values, index, count) {
+        const named = Object.entries(values).map(([name, value]) => `${name} ${value}`)
+        line(dim(`  variant ${index + 1} of ${count}: ${named.join(', ')}`))
+      },
+    })
     const { withheld, results } = options
     if (withheld && report.broken.length === 0) {
       // The grader has a sandbox of its own, and waits for its turn so that --jobs holds.

@@ -13,7 +13,7 @@ import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { builtInParts, loadNamed, openCourse } from '../../node/find-lessons.ts'
 import { addToList, partsText } from '../new/course-list.ts'
-import { courseText, mutantText, newLessonFiles, numbered } from '../new/skeleton.ts'
+import { courseText, mutantText, newLessonFiles, numbered } from '../../authoring/skeleton.ts'
 import { TO_FILL_IN } from '../../authoring/fix-mutant.ts'
 import { say } from '../output/print.ts'
 

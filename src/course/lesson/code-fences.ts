@@ -12,7 +12,11 @@ export const fenceInfo = (token: Token): { language: string; file: string } => {
 /** Renders a diagram, or code with a copy button. */
 export function figure(token: Token, { escapeHtml }: MarkdownIt['utils'], { drawDiagram }: Extras): string {
   const { language, file } = fenceInfo(token)
-  if (language === 'mermaid' && drawDiagram !== undefined) return diagram(token, drawDiagram, escapeHtml)
+  try {
+    if (language === 'mermaid' && drawDiagram !== undefined) return diagram(token, drawDiagram, escapeHtml)
+  } catch {
+    // The lesson's problems say what cannot be drawn. A preview shows its source meanwhile.
+  }
   const name = escapeHtml(file)
   const caption = file === '' ? '' : `<figcaption><a href="#" data-file="${name}">${name}</a></figcaption>`
   return `<figure class="code"${file === '' ? '' : ` data-file="${name}"`}>${caption}${highlight(token.content, language)}<button type="button" class="copy">Copy</button></figure>\n`

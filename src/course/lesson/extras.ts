@@ -1,4 +1,5 @@
 import type { MarkdownIt } from 'markdown-it'
+import { remembering } from '../../lib/remember.ts'
 
 /** Libraries that only some texts need and that take a while to load. */
 export interface Extras {
@@ -8,13 +9,17 @@ export interface Extras {
   sizeOfImage?: (bytes: Uint8Array) => { width: number; height: number }
 }
 
+let drawDiagram: Extras['drawDiagram']
+
 export async function extrasFor(text: string): Promise<Extras> {
   const extras: Extras = {}
   if (text.includes('[^')) extras.footnotes = (await import('markdown-it-footnote')).default
   if (/^\s*(```+|~~~+)\s*mermaid/m.test(text)) {
     const { renderMermaidSVG } = await import('beautiful-mermaid')
-    extras.drawDiagram = (source, gaps) =>
-      renderMermaidSVG(source, { transparent: true, padding: 4, font: 'Inter', ...gaps })
+    extras.drawDiagram = drawDiagram ??= remembering(
+      (source, gaps) => renderMermaidSVG(source, { transparent: true, padding: 4, font: 'Inter', ...gaps }),
+      100,
+    )
   }
   if (text.includes('![')) extras.sizeOfImage = (await import('image-size')).imageSize
   return extras

@@ -8,6 +8,7 @@ import toml from 'shiki/langs/toml.mjs'
 import yaml from 'shiki/langs/yaml.mjs'
 import dark from 'shiki/themes/github-dark-default.mjs'
 import light from 'shiki/themes/github-light-default.mjs'
+import { remembering } from '../../lib/remember.ts'
 
 const NAMES: Record<string, string> = {
   python: 'python',
@@ -29,10 +30,12 @@ let highlighter: HighlighterCore | null = null
 
 /**
  * Returns code as `<pre class="shiki">` for both themes: each token has --shiki-light and --shiki-dark, and the page's
- * style sheet selects one. An unknown language becomes plain text. Code is highlighted when a lesson is loaded, never
- * in the page.
+ * style sheet selects one. An unknown language becomes plain text. The editor for lessons reads a text again after
+ * each edit, so the latest results are kept.
  */
-export function highlight(code: string, language: string): string {
+export const highlight = remembering(highlightAnew, 200)
+
+function highlightAnew(code: string, language: string): string {
   // The JavaScript engine, because it needs neither WebAssembly nor a promise.
   highlighter ??= createHighlighterCoreSync({
     engine: createJavaScriptRegexEngine(),

@@ -63,7 +63,10 @@ function checkTokens(tokens: Token[], options: ProseOptions): void {
           : child.type === 'link_open'
             ? rewriteLink(child, targets)
             : null
-      if (wrong) report(wrong.message, wrong.help, below)
+      if (!wrong) return
+      report(wrong.message, wrong.help, below)
+      // A preview shows the text all the same, so the address must lead nowhere.
+      child.attrs = child.type === 'image' ? [['alt', '']] : [['href', '#']]
     })
     hideEndsOfHiddenLinks(token)
   }

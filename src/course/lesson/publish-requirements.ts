@@ -10,16 +10,20 @@ export function missingBeforeMerge({
   mutants,
   wrongRepairs = [],
 }: Pick<LoadedLesson, 'lesson' | 'mutants' | 'wrongRepairs'>): string[] {
-  const covered = [...mutants.flatMap((mutant) => mutant.fails), ...(lesson.milestone?.inherited ?? [])]
-  const untested = namesOfChecks(lesson.checks).filter((name) => !covered.includes(name))
   return [
     ...(lesson.sitting?.tasks ?? [])
       .filter(({ name }) => !wrongRepairs.some(({ task }) => task === name))
       .map(({ name }) => `a wrong repair in tasks/${name}/wrong`),
     ...(mutants.length < MUTANTS && !lesson.sitting ? [`at least ${MUTANTS} mutants (it has ${mutants.length})`] : []),
-    ...untested.map((name) => `a mutant that fails ${name}`),
+    ...untestedChecks({ lesson, mutants }).map((name) => `a mutant that fails ${name}`),
     ...uncited(lesson).map((url) => `the link ${url} in \`sources\``),
   ]
+}
+
+/** The checks that no mutant fails. */
+export function untestedChecks({ lesson, mutants }: Pick<LoadedLesson, 'lesson' | 'mutants'>): string[] {
+  const covered = [...mutants.flatMap((mutant) => mutant.fails), ...(lesson.milestone?.inherited ?? [])]
+  return namesOfChecks(lesson.checks).filter((name) => !covered.includes(name))
 }
 
 /** Links to other sites that `sources` does not list. The part of a page to which they lead does not matter. */

@@ -5,7 +5,7 @@ import type { SourceProblem } from '../../contract/lab.ts'
 const TEXT = /\.(py|md|ya?ml|toml|txt|json|ts|diff)$/
 
 /** A text means the same with or without a byte order mark and Windows' line endings. */
-export const plainLines = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
+const plainLines = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
 
 /** Adds a file of a lesson's folder to `files`, as the lesson reads it. */
 export function readInto(files: Files, path: string, file: FileContent, problems: SourceProblem[]): void {

@@ -1,9 +1,7 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
-import { checkLesson } from '../../authoring/check-lesson.ts'
-import { checkReviews } from '../../authoring/check-reviews.ts'
 import type { LessonHost } from '../../authoring/lesson-host.ts'
-import { mutantsInTurn } from '../../authoring/mutants-in-turn.ts'
+import { proveLesson } from '../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
 import { labelOf } from '../../authoring/variants.ts'
 import { textOf } from '../../contract/files.ts'
@@ -115,16 +113,12 @@ async function check(
     inSandbox: (task) =>
       pool.run((runtime) => inTime(task(runtime), { ...limits, seconds: secondsFor(graded, limits) }, stop)),
   }
-  const variants = loaded.variants ?? [loaded]
-  const report = ({ ok, summary, problems, ...variant }: VariantReport, suffix = ''): void =>
-    tell({ name: labelOf(variant) + suffix, ok, summary, problems })
+  let suffix = ''
+  const report = ({ ok, summary, problems, ...variant }: VariantReport): void =>
+    tell({ name: labelOf(variant) + (variant.kind === 'review' ? '' : suffix), ok, summary, problems })
   try {
     limits.ended.throwIfAborted()
-    for (const [i, one] of variants.entries()) {
-      const [own, suffix] = i === 0 ? [one, ''] : [mutantsInTurn(one, i, variants.length), `, variant ${i + 1}`]
-      await checkLesson(host, own, {}, (variant) => report(variant, suffix))
-    }
-    for (const review of checkReviews(host, loaded)) report(await review)
+    await proveLesson(host, loaded, {}, { variant: report, drawn: (_values, i) => (suffix = `, variant ${i + 1}`) })
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     tell(failure('the folder', error.message, error.problems.map(formatProblem)))

@@ -137,7 +137,7 @@ export function scopeNote(scope: FaultScope): string {
 const modeText = (mode: 'one' | 'fixed' | 'percent', value: number): string =>
   mode === 'one' ? 'one process' : mode === 'fixed' ? `${value} processes` : `${value} % of the processes`
 
-function commandText(command: WorldCommand): string {
+export function commandText(command: WorldCommand): string {
   switch (command.type) {
     case 'http':
       return `send ${command.request.method} ${command.request.url}`

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { newLessonFiles } from '../../../src/cli/new/skeleton.ts'
+import { newLessonFiles } from '../../../src/authoring/skeleton.ts'
 import { textOf, type Files } from '../../../src/contract/files.ts'
 import { loadLessons, readFiles, readTemplates } from '../../../src/course/lesson/load.ts'
 import { unsafeMarkupIn } from '../../../src/course/lesson/untrusted/markup.ts'
@@ -54,6 +54,14 @@ describe('[AU2] the text', () => {
   ])('cannot run or fetch anything: %s', async (text) => {
     expect(htmlOf(await withText(text))).not.toMatch(/<script|<[^>]*\son\w+="|<img|href="javascript|url\(http/)
   })
+
+  it.each(['[a](panel:none)', '![a](none.png)', '![](none.png)', '```mermaid\nnone\n```'])(
+    'is still shown with the mistake %j, which is reported once',
+    async (text) => {
+      const loaded = await withText(text)
+      expect([loaded.problems.length, loaded.fatal, htmlOf(loaded)]).toEqual([1, [], expect.stringContaining('Press')])
+    },
+  )
 
   it('holds its pictures itself', async () => {
     const svg = '<svg xmlns="http://www.w3.org/2000/svg" width="8" height="4"><script>alert(1)</script></svg>'

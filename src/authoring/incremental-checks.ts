@@ -1,13 +1,17 @@
-import type { CheckRequest, CheckResult } from '../../contract/grade.ts'
-import { verdictOf } from '../../checks/grade/verdict.ts'
-import { sha256 } from '../../node/system/files.ts'
-import { nameOf } from '../../authoring/results.ts'
-import { logKey, runChecks, type Checked, type RunChecks } from '../../authoring/run-checks.ts'
+import { sha256 } from '@noble/hashes/sha2.js'
+import type { CheckRequest, CheckResult } from '../contract/grade.ts'
+import { verdictOf } from '../checks/grade/verdict.ts'
+import { isMachineFailure } from '../contract/machine-failure.ts'
+import { toHex } from '../lib/bytes.ts'
+import { nameOf } from './results.ts'
+import { logKey, runChecks, type Checked, type RunChecks } from './run-checks.ts'
 import { testsIn } from './tests-in.ts'
 
 const IS_TESTS = /(^|\/)(test_[^/]*|[^/]*_test)\.py$/
 /** The number of results to keep, the latest ones. An author who undoes a change finds the earlier results here. */
 const MOST = 10_000
+
+const digest = (value: unknown): string => toHex(sha256(new TextEncoder().encode(JSON.stringify(value))))
 
 /** A requested test, and a hash of everything that can change its result. */
 interface Known {
@@ -34,9 +38,13 @@ export class CheckMemory {
   }
 
   readonly run: RunChecks = async (runtime, request, world) => {
-    const key = sha256(JSON.stringify([baseOf(request, this.world), request.checks]))
-    const checked = this.#whole.get(key) ?? (await this.#runChanged(runtime, request, world))
-    this.#whole.set(key, checked)
+    const { checks, names, only } = request
+    const key = digest([baseOf(request, this.world), checks, names, only])
+    // Results of some checks must not pass for those of all.
+    const run = names === undefined && only === undefined ? this.#runChanged : this.#run
+    const checked = this.#whole.get(key) ?? (await run(runtime, request, world))
+    // The machine may do better next time.
+    if (!isMachineFailure(checked.verdict.error)) this.#whole.set(key, checked)
     forget(this.#whole)
     return checked
   }
@@ -95,7 +103,7 @@ function forget(known: Map<string, unknown>): void {
 
 function baseOf({ run, seeds }: CheckRequest, world: string): string {
   const { packages = {}, ...lab } = run.lab
-  return sha256(JSON.stringify([run.files, lab, Object.keys(packages), run.seed, seeds, world]))
+  return digest([run.files, lab, Object.keys(packages), run.seed, seeds, world])
 }
 
 function testsOf(request: CheckRequest, world: string): Known[] {
@@ -107,7 +115,7 @@ function testsOf(request: CheckRequest, world: string): Known[] {
       const { tests, rest } = testsIn(typeof source === 'string' ? source : '')
       return [...tests].map(([name, text]) => {
         const others = [...tests].filter(([other]) => other !== name && new RegExp(`\\b${other}\\b`).test(text))
-        return { file, name, key: sha256(JSON.stringify([base, file, rest, text, others])) }
+        return { file, name, key: digest([base, file, rest, text, others]) }
       })
     })
 }

@@ -1,4 +1,4 @@
-import { slug } from '../../course/lesson/slug.ts'
+import { slug } from '../course/lesson/slug.ts'
 
 /**
  * The files of a new lesson. It passes `faultline check` as it stands: one endpoint is missing, and one check asks for

@@ -1,0 +1,74 @@
+import { isCollection, isMap, isSeq, parseDocument, type Document } from 'yaml'
+
+/** Changes to a lesson.md that leave the rest of it, comments included, as its author wrote it. */
+
+const FRONT = /^(\uFEFF?---[ \t]*\r?\n)([^]*?)(^---[ \t]*\r?$)/m
+
+/** The offset at which the text begins, after the frontmatter. */
+export function bodyStartOf(source: string): number {
+  const found = FRONT.exec(source)
+  return found?.index === 0 ? found[0].length : 0
+}
+
+const inEndingsOf = (source: string, text: string): string =>
+  source.includes('\r\n') ? text.replaceAll(/\r?\n/g, '\r\n') : text
+
+function withFront(source: string, change: (front: Document) => void): string {
+  return source.replace(FRONT, (_, opening: string, front: string, closing: string) => {
+    const document = parseDocument(front)
+    change(document)
+    return opening + inEndingsOf(source, document.toString({ lineWidth: 0, flowCollectionPadding: false })) + closing
+  })
+}
+
+/** Adds an entry to a list in the frontmatter. The entry's own maps and lists each take one line. */
+export const withEntry = (source: string, key: 'requests' | 'faults', entry: object): string =>
+  withFront(source, (front) => {
+    const node: unknown = front.createNode(entry)
+    if (isMap(node)) for (const { value } of node.items) if (isCollection(value)) value.flow = true
+    const list: unknown = front.get(key, true)
+    if (isSeq(list) && list.items.length > 0) list.add(node)
+    else front.set(key, front.createNode([node]))
+  })
+
+export const withoutKeys = (source: string, keys: readonly string[]): string =>
+  keys.some((key) => source.includes(`\n${key}:`))
+    ? withFront(source, (front) => keys.forEach((key) => front.delete(key)))
+    : source
+
+export function withPoints(source: string, points: number): string {
+  const end = bodyStartOf(source)
+  return source.slice(0, end).replace(/^(["']?points["']?\s*:\s*)\d+/m, `$1${points}`) + source.slice(end)
+}
+
+export interface Inserted {
+  source: string
+  /** The line on which the new text begins. */
+  line: number
+}
+
+function inserted(source: string, at: number, before: string, text: string, after: string): Inserted {
+  const head = source.slice(0, at) + inEndingsOf(source, before)
+  return { source: head + inEndingsOf(source, text + after) + source.slice(at), line: head.split('\n').length }
+}
+
+/** Adds a block after the one that has the cursor, and never inside a container or a fence. Without a cursor, at the end. */
+export function withBlock(source: string, block: string, cursor?: number): Inserted {
+  const begin = bodyStartOf(source)
+  let [at, depth, isFenced] = [begin, 0, false]
+  for (const line of source.slice(begin).split('\n')) {
+    const isBetween = line.trim() === '' && depth === 0 && !isFenced
+    if (isBetween && at > begin && at < source.length && cursor !== undefined && cursor > begin && at >= cursor)
+      return inserted(source, at, '\n', block, '\n')
+    if (/^\s*(```|~~~)/.test(line)) isFenced = !isFenced
+    else if (!isFenced && /^\s*:{3,}/.test(line)) depth = Math.max(0, depth + (/^\s*:+\s*$/.test(line) ? -1 : 1))
+    at += line.length + 1
+  }
+  return inserted(source.trimEnd(), Infinity, '\n\n', block, '\n')
+}
+
+/** Adds words at the cursor, or else as a paragraph at the end. */
+export function withInline(source: string, words: string, cursor?: number): Inserted {
+  if (cursor === undefined || cursor <= bodyStartOf(source)) return withBlock(source, words)
+  return inserted(source, cursor, /\s/.test(source[cursor - 1]!) ? '' : ' ', words, '')
+}

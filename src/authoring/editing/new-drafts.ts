@@ -1,0 +1,58 @@
+import { textOf, type Files } from '../../contract/files.ts'
+import { checksIn, servicesIn } from '../../contract/folder.ts'
+import type { Lesson } from '../../contract/lesson.ts'
+import { PACKAGE_LOCK } from '../../contract/packages.ts'
+import { withRequest } from '../recording/into-text.ts'
+import { newLessonFiles } from '../skeleton.ts'
+import { draftOf, under } from './draft.ts'
+import { withEntry, withoutKeys } from './edit-text.ts'
+import { followingYaml } from './mutant-files.ts'
+import { lockIn } from './view.ts'
+
+const asDraft = (files: Files): Files => draftOf({ files, withheld: {} })
+
+/** The lesson of `faultline new lesson`, which passes as it stands. */
+export const exampleDraft = (title: string): Files =>
+  asDraft({
+    ...newLessonFiles(title),
+    'mutants/greets-nobody/mutant.yaml': followingYaml('test_says_hello', 'The body must be'),
+  })
+
+/** A copy is a new lesson: nobody has passed it, or the lesson that it was split from. */
+export const copyDraft = (files: Files): Files =>
+  asDraft({ ...files, 'lesson.md': withoutKeys(textOf(files, 'lesson.md') ?? '', ['added', 'splitFrom']) })
+
+interface Project extends Pick<Lesson, 'title' | 'requests' | 'faults'> {
+  files: Files
+  /** The file that learners will change. */
+  program: string
+}
+
+/** [AU4] The project becomes both the starter and the solution. The author then makes them differ. */
+export function projectDraft({ title, files, requests, faults, program }: Project): Files {
+  const { 'README.md': _readme, [PACKAGE_LOCK]: _lock, ...start } = servicesIn(files)
+  const text = `---
+title: ${JSON.stringify(title)}
+summary: Say in one sentence what the learner builds.
+objectives:
+  - Say what the learner can do afterwards
+minutes: 20
+open:
+  - ${JSON.stringify(program)}
+seeds: [1, 2]
+points: 2
+sources:
+  - title: FastAPI
+    url: https://fastapi.tiangolo.com/
+---
+
+Say what the system does, and what goes wrong.
+`
+  return asDraft({
+    'lesson.md': faults.reduce((source, one) => withEntry(source, 'faults', one), requests.reduce(withRequest, text)),
+    ...under('start', start),
+    ...under('solution', { [program]: files[program] ?? '' }),
+    ...checksIn(files),
+    ...lockIn(files),
+  })
+}

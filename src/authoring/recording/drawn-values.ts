@@ -1,0 +1,39 @@
+import { isRecord } from '../../lib/is-record.ts'
+import { quoted } from '../../lib/python-text.ts'
+import { jsonOf, type Act } from './acts.ts'
+
+/** A value of the author's that a check could draw instead. A number is recognised only under its `key`. */
+export interface Drawable {
+  value: string | number
+  key: string
+  /** The call that draws one like it. */
+  draw: string
+}
+
+function drawFor(value: unknown): string | undefined {
+  // Smaller numbers are the likelier to stay within what a service accepts.
+  if (typeof value === 'number') return Number.isInteger(value) && value > 1 ? `draw.integer(1, ${value})` : undefined
+  if (typeof value !== 'string') return undefined
+  const prefix = /^([a-z]+[-_])\d+$/i.exec(value)?.[1]
+  if (prefix !== undefined) return `draw.id(${quoted(prefix)})`
+  if (/^[A-Z][a-z]+$/.test(value)) return 'draw.name()'
+  return /^[a-z]{3,}$/.test(value) ? 'draw.word()' : undefined
+}
+
+/** [AU9] Returns the names, words, ids and counts that the acts' requests have in their JSON, and ids in their paths. */
+export function drawablesIn(acts: readonly Act[]): Drawable[] {
+  const found = new Map<string, Drawable>()
+  const offer = (key: string, value: unknown): void => {
+    const [draw, id] = [drawFor(value), typeof value === 'string' ? value : `${key} ${String(value)}`]
+    if (draw !== undefined && !found.has(id)) found.set(id, { key, value: value as string | number, draw })
+  }
+  for (const act of acts) {
+    if (act.type !== 'http') continue
+    const json = jsonOf(act.request)
+    if (isRecord(json)) for (const [key, value] of Object.entries(json)) offer(key, value)
+    const segments = act.request.url.split('?')[0]!.split('/').slice(3)
+    for (const [i, segment] of segments.entries())
+      if (/\d$/.test(segment)) offer(`${segments[i - 1]?.replace(/s$/, '') ?? 'the'}_id`, segment)
+  }
+  return [...found.values()]
+}

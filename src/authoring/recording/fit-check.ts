@@ -1,0 +1,47 @@
+import type { Act } from './acts.ts'
+import { drawablesIn, type Drawable } from './drawn-values.ts'
+import { writeCheck, type CheckAbout, type Fidelity } from './write-check.ts'
+
+export interface FittedCheck extends Fidelity {
+  text: string
+  /** The solution passes it. If not, it is the plainest form, for the author to correct. */
+  passes: boolean
+}
+
+/** Each value costs a run. */
+const MOST_DRAWN = 6
+
+const FORMS = [
+  { pauses: false, fields: true },
+  { pauses: true, fields: true },
+  { pauses: false, fields: false },
+  { pauses: true, fields: false },
+]
+
+/**
+ * [AU9] Writes the strictest check that the solution passes, and draws each value that the solution turns out to accept
+ * in any form. `passes` runs a check on the solution.
+ */
+export async function fitCheck(
+  acts: readonly Act[],
+  about: CheckAbout,
+  passes: (text: string) => Promise<boolean>,
+): Promise<FittedCheck> {
+  const failed = new Set<string>()
+  async function attempt(fidelity: Fidelity): Promise<FittedCheck> {
+    const text = writeCheck(acts, about, fidelity)
+    if (!failed.has(text) && !(await passes(text))) failed.add(text)
+    return { ...fidelity, text, passes: !failed.has(text) }
+  }
+  for (const form of FORMS) {
+    let best = await attempt({ ...form, drawn: [] })
+    if (!best.passes) continue
+    const drawables: Drawable[] = drawablesIn(acts).slice(0, MOST_DRAWN)
+    for (const one of drawables) {
+      const next = await attempt({ ...form, drawn: [...best.drawn, one] })
+      if (next.passes) best = next
+    }
+    return best
+  }
+  return attempt({ ...FORMS[0]!, drawn: [] })
+}

@@ -1,0 +1,48 @@
+import type { Files } from '../../contract/files.ts'
+import { LESSON_ID, type LessonFolder } from '../../contract/lesson-folder.ts'
+import { filesUnder } from '../../course/lesson/overlay.ts'
+import { slug } from '../../course/lesson/slug.ts'
+import { under } from '../editing/draft.ts'
+
+const WITHHELD_FOLDER = 'withheld'
+
+/** [AU10] Returns a course that has only this lesson, so that `faultline check` and `faultline build` run on it as it is. */
+export function courseAround({ id, files, withheld }: LessonFolder): Files {
+  const [part, name] = id.split('/') as [string, string]
+  const title = part.replace(/^\d+-/, '').replaceAll('-', ' ')
+  return {
+    // With `parts`, the text may link to the built-in lessons.
+    'lessons/course.yaml': `guards: true\nparts:\n  - ${JSON.stringify(part)}\n`,
+    [`lessons/${part}/module.yaml`]: `title: ${JSON.stringify(title.charAt(0).toUpperCase() + title.slice(1))}\n`,
+    ...under(`lessons/${id}`, files),
+    ...under(`${WITHHELD_FOLDER}/${name}`, withheld),
+  }
+}
+
+/** Returns the folders that have a lesson.md; '' is the top one. A lesson's own files are not searched. */
+export function lessonsAmong(paths: readonly string[]): string[] {
+  const found = paths.filter((path) => /(^|\/)lesson\.md$/.test(path)).map((path) => path.replace(/\/?lesson\.md$/, ''))
+  return found
+    .filter((one) => !found.some((other) => other !== one && (other === '' || one.startsWith(`${other}/`))))
+    .sort()
+}
+
+const withheldOf = (place: string): string =>
+  `${place.replace(/(lessons\/[^/]+\/)?[^/]*$/, '')}${WITHHELD_FOLDER}/${place.split('/').at(-1)}`
+
+/** Whether a path belongs to the lesson in the folder `place`. */
+export const isOfLesson = (place: string, path: string): boolean =>
+  place === '' || path.startsWith(`${place}/`) || path.startsWith(`${withheldOf(place)}/checks/`)
+
+/** [AU10] Takes the lesson in the folder `place` out of these files. `name` is that of their zip or top folder. */
+export function lessonAt(place: string, files: Files, name: string): LessonFolder {
+  if (place === '') return { id: idOf('', name), files, withheld: {} }
+  const [part = '', own = ''] = ['', ...place.split('/')].slice(-2)
+  return { id: idOf(part, own), files: filesUnder(files, place), withheld: filesUnder(files, withheldOf(place)) }
+}
+
+function idOf(part: string, name: string): string {
+  const valid = (folder: string, otherwise: string): string =>
+    LESSON_ID.test(`${folder}/${folder}`) ? folder : slug(folder).slice(0, 60) || otherwise
+  return `${valid(part, '01-own-lessons')}/${valid(name, '01-lesson')}`
+}

@@ -1,0 +1,180 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { afterReport, withoutGoneChecks } from '../../src/authoring/editing/bookkeeping.ts'
+import { draftOf, folderOf } from '../../src/authoring/editing/draft.ts'
+import { withBlock, withEntry, withInline, withPoints } from '../../src/authoring/editing/edit-text.ts'
+import { copyDraft, exampleDraft, projectDraft } from '../../src/authoring/editing/new-drafts.ts'
+import { suggestionsAfter, type Names } from '../../src/authoring/editing/suggestions.ts'
+import { viewOf, writtenBack, type Focus } from '../../src/authoring/editing/view.ts'
+import type { VariantReport } from '../../src/authoring/variant-report.ts'
+import { applyEdits, textOf, type FileEdits, type Files } from '../../src/contract/files.ts'
+import { scaffold } from '../../src/lab/scaffold/index.ts'
+import { around, read } from './drafts.ts'
+
+const MAIN = 'orders/main.py'
+const EXAMPLE = exampleDraft('Hello')
+const ground = { start: around.templates['fastapi-service']!, model: {} }
+const [STARTER, SOLUTION, MUTANT]: Focus[] = [
+  { kind: 'starter' },
+  { kind: 'solution' },
+  { kind: 'mutant', name: 'new' },
+]
+const edited = (draft: Files, focus: Focus, edits: FileEdits): Files =>
+  applyEdits(draft, writtenBack(draft, focus, ground, edits))
+const shown = (draft: Files, focus: Focus, path = MAIN): string => textOf(viewOf(draft, focus, ground), path)!
+
+describe('[AU4] a draft', () => {
+  it('keeps withheld checks and its note out of the folder', () => {
+    const folder = {
+      id: '02-part/03-lesson',
+      files: { 'lesson.md': '\uFEFF---\r\n' },
+      withheld: { 'checks/test_a.py': '' },
+    }
+    expect(folderOf(draftOf(folder, { id: folder.id }))).toEqual(folder)
+    expect(folderOf(EXAMPLE).id).toBe('01-own-lessons/01-hello')
+  })
+
+  it.each(['rest', 'pair', 'postgres', 'kafka', 'observed', 'function', 'cluster'] as const)(
+    'from the template %s has no mistake',
+    async (id) => {
+      const files = scaffold.template(id)
+      const program = Object.keys(files).find((path) => path.endsWith('main.py'))!
+      const requests = [{ name: 'Add: "it"', method: 'POST', url: 'http://api:8001/items', headers: [], body: 'a: b' }]
+      const { problems, lesson } = await read(projectDraft({ title: 'A: b', files, requests, faults: [], program }))
+      expect(problems).toEqual([])
+      expect(lesson).toMatchObject({ title: 'A: b', requests, solution: { [program]: files[program] } })
+    },
+  )
+
+  it('from a copy is a new lesson', () => {
+    const text = '---\n# Mine\ntitle: A\nadded: 2026-12-31\nsplitFrom: a/b\n---\nText\n'
+    expect(copyDraft({ 'lesson.md': text })['lesson.md']).toBe('---\n# Mine\ntitle: A\n---\nText\n')
+  })
+})
+
+describe('[AU5] a view', () => {
+  it('puts an edit into its own layer, and drops a file that is the same as below', () => {
+    const compose = ground.start['compose.yaml']!
+    expect(
+      writtenBack(EXAMPLE, STARTER!, ground, { 'compose.yaml': 'a', 'checks/test_b.py': 'b', 'lesson/world.ts': 'c' }),
+    ).toEqual({ 'start/compose.yaml': 'a', 'checks/test_b.py': 'b', 'world.ts': 'c' })
+    expect(writtenBack(EXAMPLE, STARTER!, ground, { 'compose.yaml': compose })).toEqual({ 'start/compose.yaml': null })
+    expect(writtenBack(EXAMPLE, SOLUTION!, ground, { [MAIN]: shown(EXAMPLE, STARTER!) })).toEqual({
+      [`solution/${MAIN}`]: null,
+    })
+  })
+
+  it('makes a wrong solution with the first edit, as a diff, and forgets it without one', async () => {
+    const solved = shown(EXAMPLE, SOLUTION!)
+    const draft = edited(EXAMPLE, MUTANT!, { [MAIN]: solved.replace('"world"', '"moon"') })
+    expect(draft['mutants/new/mutant.diff']).toContain('+    return {"hello": "moon"}')
+    const { problems, mutants } = await read(draft)
+    expect([problems, mutants[1]!.overlay[MAIN]]).toEqual([[], solved.replace('"world"', '"moon"')])
+    expect(edited(draft, MUTANT!, { [MAIN]: solved })).toEqual(EXAMPLE)
+  })
+
+  it('shows whatever was typed, and leaves the layers below alone', () => {
+    const lines = shown(EXAMPLE, SOLUTION!).split('\n')
+    const line = fc.oneof(
+      fc.constantFrom(...lines),
+      fc.constantFrom('--- a/x', '+++ b/x', '@@', '\\', '-', ' '),
+      fc.string(),
+    )
+    const text = fc
+      .tuple(fc.nat(lines.length), fc.nat(3), fc.array(line, { maxLength: 4 }))
+      .map(([at, gone, added]) => lines.toSpliced(at, gone, ...added).join('\n'))
+    fc.assert(
+      fc.property(
+        fc.constantFrom(SOLUTION!, MUTANT!),
+        fc.array(text, { minLength: 1, maxLength: 3 }),
+        (focus, texts) => {
+          const draft = texts.reduce((files, one) => edited(files, focus, { [MAIN]: one }), EXAMPLE)
+          expect(shown(draft, focus)).toBe(texts.at(-1))
+          const below = focus === MUTANT ? SOLUTION! : STARTER!
+          expect(shown(draft, below)).toBe(shown(EXAMPLE, below))
+        },
+      ),
+      { seed: 58, numRuns: 300 },
+    )
+  })
+})
+
+describe('[AU6] bookkeeping', () => {
+  const YAML = 'mutants/greets-nobody/mutant.yaml'
+  const report = (part: Partial<VariantReport>) =>
+    ({ broken: false, pointsMax: 2, results: [], ...part }) as VariantReport
+
+  it('gives the lesson the points of its checks', async () => {
+    const loaded = await read(EXAMPLE)
+    expect(afterReport(EXAMPLE, loaded, report({ kind: 'solution' }))).toEqual({})
+    const edits = afterReport(EXAMPLE, loaded, report({ kind: 'solution', pointsMax: 7 }))
+    expect((await read(applyEdits(EXAMPLE, edits))).lesson.points).toBe(7)
+  })
+
+  it('forgets a renamed check and a changed hint, but only in a wrong solution that it keeps', async () => {
+    const renamed = { ...EXAMPLE, 'checks/test_hello.py': 'def test_greets(lab):\n    pass\n' }
+    expect(withoutGoneChecks(renamed, await read(renamed))).toEqual({
+      [YAML]: expect.stringContaining('[test_greets]'),
+    })
+    const failed = report({
+      kind: 'mutant',
+      name: 'greets-nobody',
+      results: [{ outcome: 'failed', hint: 'New.' } as never],
+    })
+    expect(afterReport(EXAMPLE, await read(EXAMPLE), failed)).toEqual({ [YAML]: expect.stringContaining('hint: TODO') })
+    const own = { ...renamed, [YAML]: 'fails: [test_says_hello]\nhint: Old\n' }
+    expect([withoutGoneChecks(own, await read(own)), afterReport(own, await read(own), failed)]).toEqual([{}, {}])
+  })
+})
+
+describe('edits of the text', () => {
+  const TEXT =
+    '---\ntitle: A # mine\npoints: 2\nrequests: []\n---\n\nOne\n\n::: tip\nTwo\n\nThree\n:::\n\n```\na\n\nb\n```\n\npoints: 2\n'
+
+  it('keep comments and line endings', () => {
+    const source = withEntry(withPoints(TEXT, 12).replaceAll('\n', '\r\n'), 'requests', { name: 'B', json: { a: [1] } })
+    expect(source).toBe(
+      TEXT.replace('points: 2\nrequests: []', 'points: 12\nrequests:\n  - name: B\n    json: {a: [1]}').replaceAll(
+        '\n',
+        '\r\n',
+      ),
+    )
+  })
+
+  it.each([
+    ['One', 'One\n\nNEW\n\n::: tip'],
+    ['Two', ':::\n\nNEW\n\n```'],
+    ['a\n\nb', '```\n\nNEW\n\npoints'],
+    ['title', '\n\npoints: 2\n\nNEW\n'],
+  ])('put a block after the one with the cursor at %j', (at, expected) => {
+    const { source, line } = withBlock(TEXT, 'NEW', TEXT.indexOf(at) + 1)
+    expect(source).toContain(expected)
+    expect(source.split('\n')[line - 1]).toBe('NEW')
+  })
+
+  it('put words at the cursor', () => {
+    expect(withInline(TEXT, 'NEW', TEXT.indexOf('One') + 3).source).toContain('\nOne NEW\n')
+  })
+})
+
+it.each([
+  ['Send [it](req', 'req', 'request:show-it'],
+  ['[it](', '', 'fault:slow'],
+  ['![a](', '', 'images/a.png'],
+  ['::: ex', 'ex', 'exercise'],
+  ['when: che', 'che', 'check test_a passes'],
+  ['when: checks pass while ', '', 'fault slow is active'],
+  ['```python ', '', MAIN],
+])('[AU7] after %j, the text has a suggestion', (line, typed, text) => {
+  const names = {
+    ...{ requests: [{ name: 'Show it' }], faults: [{ name: 'Slow' }], checks: { a: 'def test_a(lab):' } },
+    ...{ files: [MAIN], services: [], pictures: ['images/a.png'], templates: ['pair'], lessons: [] },
+  } as unknown as Names
+  const after = (before: string) => suggestionsAfter(before, names)
+  expect(after(`---\n---\n${line}`)).toEqual({
+    typed,
+    suggestions: expect.arrayContaining([expect.objectContaining({ text })]),
+  })
+  expect(after('---\ntemplate: ').suggestions).toEqual([{ text: 'pair' }])
+  expect(after('---\n---\nPlain words').suggestions).toEqual([])
+})
