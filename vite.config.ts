@@ -48,7 +48,7 @@ const groups = (
 
 /** Few visits need these. The first load would otherwise list all the files that they import, on every site. */
 const RARELY_LOADED =
-  /(^|\/)(SchoolPages|Debugger|(Models|Cost|Experiment)Panel|InSchool|SmallFrame|WorkBars|HandIn|exam|work|report-check-run|(Manual|SelfTest|Certificate|Verify|Review)Page|daily-review|questions|PlaygroundHome|(Places|Report|Versions)Dialog|versions|version-database|restore|share-link|package-installer|scaffold|in-page|layers|earlier-editions|remote|tools|breaks|completions|terminal|SittingPane|GitHubLink|BackupReminder|Project(Pane|Header)|open-shared-link|PlatformBar|DeployButton|SharedBanner|MemoryBar|killed-tab|keep-loaded|Offline\w+|backup-storage|progress-transfer|hosted-lab|open-copy|download|swarm-file|readme|unit-tests|self-test|web-container|export-project)-[\w-]{8}\.js$/
+  /(^|\/)(authoring|SchoolPages|Debugger|(Models|Cost|Experiment)Panel|InSchool|SmallFrame|WorkBars|HandIn|exam|work|report-check-run|(Manual|SelfTest|Certificate|Verify|Review)Page|daily-review|questions|PlaygroundHome|(Places|Report|Versions)Dialog|versions|version-database|restore|share-link|package-installer|scaffold|in-page|layers|earlier-editions|remote|tools|breaks|completions|terminal|SittingPane|GitHubLink|BackupReminder|Project(Pane|Header)|open-shared-link|PlatformBar|DeployButton|SharedBanner|MemoryBar|killed-tab|keep-loaded|Offline\w+|backup-storage|progress-transfer|hosted-lab|open-copy|download|swarm-file|readme|unit-tests|self-test|web-container|export-project)-[\w-]{8}\.js$/
 
 /** The same for what loads in idle time or on a click, and needs only small files besides. */
 const NEVER_URGENT =

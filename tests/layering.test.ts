@@ -80,6 +80,8 @@ const MAY_IMPORT: Record<string, string[]> = {
     'views/reducers',
   ],
   'page/ui': ['course/certify', 'course/diff', 'course/review', 'course/sitting', 'page/stores', 'views'],
+  // Only `page/app` imports it, and on demand, so no learner's page loads the editor for lessons.
+  'page/authoring': ['authoring', 'course', 'lab', 'page/stores', 'page/ui', 'views'],
   authoring: ['checks/grade', 'course', 'lab', 'runtime'],
   node: CORE,
   grading: [...CORE, 'node'],

@@ -249,9 +249,10 @@ export const SUITES: Suite[] = [
     name: 'browser-downloads',
     files: ['tests/browser/page-download.spec.ts', 'tests/browser/page-out-of-memory.spec.ts'],
   },
+  { name: 'browser-authoring', files: ['tests/browser/authoring.spec.ts'] },
   { name: 'browser-playground-journey', files: ['tests/browser/playground-journey.spec.ts'] },
   { name: 'browser-school-journey', files: ['tests/browser/school-journey.spec.ts'], isCore: true },
-  ...['exams', 'teach', 'lti'].map((name) => ({
+  ...['exams', 'teach', 'lti', 'lessons', 'authoring'].map((name) => ({
     name: `browser-school-${name}`,
     files: [`tests/browser/school-${name}.spec.ts`],
   })),

@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
+import { AUTHORING } from '../../src/contract/authoring-library.ts'
 import { bytesOf } from '../../src/contract/files.ts'
 import type { SourceProblem } from '../../src/contract/lab.ts'
 import type { SiteVersions } from '../../src/contract/sitting.ts'
@@ -35,6 +36,12 @@ export function lessons(root = ROOT): Plugin {
   const text = (): Promise<CourseText> => (reading ??= loaded().then((all) => courseText(root, all)))
   /** Ignores the problems of course.yaml, because each lesson reports them. */
   const about = async () => (await courseAt(root)).settings
+  const forAuthors = async (): Promise<Map<string, Uint8Array>> => {
+    const { authoringFiles } = await own<typeof import('../../src/publish/site/authoring-files.ts')>(
+      'src/publish/site/authoring-files.ts',
+    )
+    return authoringFiles(root, await loaded(), { solutions: true })
+  }
   let serving = false
   return {
     name: 'faultline:lessons',
@@ -69,6 +76,8 @@ export function lessons(root = ROOT): Plugin {
           for (const one of all)
             for (const [file, content] of Object.entries(servedFiles(one)))
               this.emitFile({ type: 'asset', fileName: `lessons/${one.lesson.id}/${file}`, source: bytesOf(content) })
+        if (!serving)
+          for (const [fileName, source] of await forAuthors()) this.emitFile({ type: 'asset', fileName, source })
         if (problems.length > 0) this.warn(`The lessons have problems:\n${problems.join('\n')}`)
         return indexModule(all, await about(), await versionsOf(root, all))
       }
@@ -83,6 +92,9 @@ export function lessons(root = ROOT): Plugin {
     },
     transformIndexHtml: async (page) => withBranding(page, await about()),
     configureServer(server) {
+      server.middlewares.use(`/${AUTHORING}`, (request, response, next) => {
+        forAuthors().then((files) => response.end(files.get(`${AUTHORING}${request.url}`)), next)
+      })
       server.watcher.add(watched)
       const changed = (file: string): void => {
         if (!watched.some((folder) => file.startsWith(folder + path.sep))) return

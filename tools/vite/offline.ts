@@ -1,6 +1,7 @@
 import path from 'node:path'
-import type { Plugin } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 import { sha256 } from '../../src/node/system/files.ts'
+import { reachable } from '../../src/node/system/imports.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 
@@ -14,6 +15,22 @@ const LARGEST = 4_000_000
 /** Files from public/, in addition to the page's own. */
 const FROM_PUBLIC = ['icon.svg', 'app.webmanifest', 'icon-192.png', 'icon-512.png']
 
+/** [AU12] Returns the files that only the editor for lessons leads to. They are stored once they are used. */
+function onlyForAuthors(bundle: Rolldown.OutputBundle): Set<string> {
+  const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
+  const gate = chunks.find(({ moduleIds }) => moduleIds.some((id) => /page[\\/]app[\\/]authoring\.tsx$/.test(id)))
+  const from = (first: string[], avoided?: string): Set<string> =>
+    reachable(first, (name) => {
+      const file = bundle[name]
+      if (file?.type !== 'chunk') return []
+      const next = [...file.imports, ...file.dynamicImports, ...(file.viteMetadata?.importedCss ?? [])]
+      return next.filter((other) => other !== avoided)
+    })
+  const entries = chunks.filter(({ isEntry }) => isEntry).map(({ fileName }) => fileName)
+  const ofLearners = from(entries, gate?.fileName)
+  return new Set([...from(entries)].filter((name) => !ofLearners.has(name)))
+}
+
 export function offline(): Plugin {
   return {
     name: 'faultline:offline',
@@ -22,6 +39,7 @@ export function offline(): Plugin {
     generateBundle: {
       order: 'post',
       async handler(_options, bundle) {
+        const ofAuthors = onlyForAuthors(bundle)
         const own = Object.values(bundle)
           .flatMap((file) => {
             const content = file.type === 'chunk' ? file.code : file.source
@@ -35,7 +53,8 @@ export function offline(): Plugin {
           (file) => file.type === 'chunk' && file.isEntry && html.includes(file.fileName),
         )
         if (!entry) this.error('the build has no script that index.html begins with')
-        const namesOf = (isLarge: boolean) => own.filter((file) => file.isLarge === isLarge).map(({ name }) => name)
+        const namesOf = (isLarge: boolean) =>
+          own.filter((file) => file.isLarge === isLarge && !ofAuthors.has(file.name)).map(({ name }) => name)
         const version = sha256(own.map(({ name, hash }) => `${name} ${hash}`).join('\n')).slice(0, 12)
         const page = {
           version,

@@ -203,6 +203,7 @@ export async function compose(platform?: Platform, school?: SchoolClient): Promi
     ports,
   )
   stores.dailyReview = async () => (await import('./daily-review.ts')).openDailyReview(stores, ports)
+  stores.authoring = async () => (await import('./authoring.tsx')).authoringPages(stores, ports)
   await platform?.follow(cards, stores.progress, { ...ports, tabs: openTabChannel(owner), variantsOf, earlierEditions })
   if (account) {
     const { openSchoolWork } = await import('./school/work.ts')

@@ -48,6 +48,10 @@ export interface LessonStores {
   packages?: PackagesStore
   /** The workspace as a project for the learner's own machine, by path. */
   project(): Promise<Files>
+  /** The files that the lab gets, where they are not simply those of the workspace. */
+  labFiles?(): Files
+  /** Takes the place of downloading the project. */
+  download?(): void
   /** Returns the path of a link to the moment in view. Rejects with an error that has a `help`. */
   share(): Promise<string>
   /** Ends the run and saves unsaved edits. */

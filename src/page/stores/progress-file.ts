@@ -63,6 +63,7 @@ const projectSchema = z.object({
   created: count,
   changed: count,
   lesson: z.optional(text),
+  kind: z.optional(z.literal('lesson')),
   files: filesSchema,
 } satisfies Record<keyof Project, unknown>)
 const sittingSchema = z.object({

@@ -1,3 +1,4 @@
+import type { ComponentType } from 'react'
 import type { Scaffold } from '../../contract/scaffold.ts'
 import type { Audience } from '../../contract/lesson.ts'
 import type {
@@ -56,6 +57,8 @@ export interface AppStores {
   schoolWork?: SchoolWork
   /** The composition root adds it. Loaded when first used. */
   dailyReview?: () => Promise<DailyReview>
+  /** The same for the pages that write lessons and open other people's. */
+  authoring?: () => Promise<{ default: ComponentType }>
   settings: SettingsStore
   progress: ProgressStore
   answers: AnswerStorage | null

@@ -1,4 +1,4 @@
-import { Fragment, lazy, Suspense, useEffect, type ComponentType, type ReactNode } from 'react'
+import { Fragment, lazy, Suspense, useEffect, useState, type ComponentType, type ReactNode } from 'react'
 import { Route, Router, Switch } from 'wouter'
 import { useHashLocation } from 'wouter/use-hash-location'
 import { AppStoresProvider, useAppStores, useSettings, type AppStores } from '../stores/index.ts'
@@ -71,6 +71,8 @@ function Pages({ Around }: { Around: Around }) {
 }
 
 function Routes() {
+  const { authoring } = useAppStores()
+  const [Authoring] = useState(() => lazy(authoring!))
   return (
     <Switch>
       <Route path="/">
@@ -196,6 +198,11 @@ function Routes() {
       <Route path="/school/*?">
         <Suspense>
           <SchoolPages />
+        </Suspense>
+      </Route>
+      <Route path={/^\/(write|shared)(\/|$)/}>
+        <Suspense>
+          <Authoring />
         </Suspense>
       </Route>
       <Route path="/offline">

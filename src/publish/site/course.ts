@@ -15,6 +15,7 @@ import { slug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { siteVersions } from '../../grading/editions/course.ts'
 import { problemsUnder, withoutRepeats } from '../../node/find-lessons.ts'
+import { authoringFiles } from './authoring-files.ts'
 import type { Look } from './branding.ts'
 import { noteOnEditions, noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
 import { packageFiles } from './package-files.ts'
@@ -77,6 +78,7 @@ export async function siteCourse(
   }
   const packages = await packageFiles(whole)
   for (const [name, content] of packages.files) files.set(name, content)
+  for (const [name, content] of await authoringFiles(root, whole, { solutions })) files.set(name, content)
   files.set(OFFLINE_NEEDS, JSON.stringify(packages.needs))
 
   const inPage = {

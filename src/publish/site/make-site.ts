@@ -1,5 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { AUTHORING } from '../../contract/authoring-library.ts'
 import { LAUNCHER_SCRIPT } from '../lms/launcher.ts'
 import { writeIndexSetting, type IndexSetting } from '../../node/packages/index-setting.ts'
 import { Progress } from '../../node/system/step-progress.ts'
@@ -52,7 +53,8 @@ export async function makeSite(
     }
     writeIndexSetting(next, index)
     fs.rmSync(path.join(next, LAUNCHER_SCRIPT))
-    if (platform) for (const name of OF_WEB_CONTAINERS) fs.rmSync(path.join(next, name), { recursive: true })
+    if (platform)
+      for (const name of [...OF_WEB_CONTAINERS, AUTHORING]) fs.rmSync(path.join(next, name), { recursive: true })
     const target = local ? 'local' : platform ? 'platform' : 'host'
     // Brotli would take most of a minute, and few hosts serve such files.
     const variants = local || platform ? [] : (['gz'] as const)

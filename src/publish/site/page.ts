@@ -1,4 +1,4 @@
-import path from 'node:path'
+import { AUTHORING } from '../../contract/authoring-library.ts'
 import type { CourseInPage } from '../../course/lesson/course-in-page.ts'
 import { SCHOOL_TAG } from '../../contract/school.ts'
 import { escapeHtml } from '../../lib/escape-html.ts'
@@ -87,7 +87,7 @@ function manifest(text: string, { title, summary }: Look): string {
 function serviceWorker(script: string, { version }: CourseInPage, added: readonly string[]): string {
   const [, list = ''] = /^self\.page=(.*);$/m.exec(script) ?? []
   const page = JSON.parse(list) as { version: string; files: string[] }
-  const files = [...page.files, ...added.filter((name) => path.dirname(name) !== 'packages')]
+  const files = [...page.files, ...added.filter((name) => !['packages', AUTHORING].includes(name.split('/')[0]!))]
   // Use the course's version from index.html, because the page's first script is the same for every version of the
   // course.
   const own = { ...page, version: sha256(page.version + version).slice(0, 12), entry: version, files }

@@ -64,6 +64,8 @@ export interface BreaksState {
   debugLinked(link: string): Promise<void>
   /** Writes a finding's check into checks/, and shows it. */
   saveCheck(cause: string): void
+  /** Only in the draft of a lesson: turns a finding into an exercise. */
+  toExercise?(finding: Finding): Promise<void>
   /** Repeats a failure on the present files, and opens the run. */
   retry(cause: string): Promise<void>
   setUp(): Promise<SetUp>

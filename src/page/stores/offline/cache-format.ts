@@ -3,7 +3,7 @@
 /** Holds the sandbox and other files that are too large to store before they are requested. */
 export const LABS = 'faultline-labs'
 /** The folders of a site whose files are in that cache, besides the largest of assets/. */
-export const LAB_FOLDERS = ['editor', 'packages', 'sandbox']
+export const LAB_FOLDERS = ['authoring', 'editor', 'packages', 'sandbox']
 
 /** An entry of that cache, which the active worker writes: the page that it shows offline. */
 export const STORED_PAGE = 'stored-page.json'

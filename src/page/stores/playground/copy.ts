@@ -5,7 +5,7 @@ import type { NewProject } from './types.ts'
 /** [PG2] Returns the files in view as a new project: those of a lesson with its checks, a folder, or a shared link. */
 export function copyOf({ lesson, workspace, folder, playground, shared }: LessonStores): NewProject {
   const { files } = workspace.getState()
-  if (playground !== undefined) return { ...playground.card.getState(), files }
+  if (playground !== undefined) return { ...playground.card.getState(), kind: undefined, files }
   if (folder !== null || lesson.id === HOSTED) return { name: lesson.title, files }
   if (lesson.id === FOLDER_LINK)
     return { name: lesson.title, files, lesson: shared?.store.getState().link.project?.lesson }

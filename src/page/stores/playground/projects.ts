@@ -37,11 +37,13 @@ export function createProjects(
       if (problem !== '') throw new Error(problem)
       return { ...project, files: applyEdits(project.files, draft?.edits ?? {}) }
     },
-    async create({ name, files, lesson }) {
+    async create({ name, files, lesson, kind }) {
       const taken = new Set((await explained(storage.list())).map((card) => card.name))
       const [id, created] = [newId(), now()]
       const card = { id, name: freeName(tidyName(name), taken), created, changed: created }
-      await explained(storage.put({ ...card, files, ...(lesson === undefined ? {} : { lesson }) }))
+      await explained(
+        storage.put({ ...card, files, ...(lesson === undefined ? {} : { lesson }), ...(kind && { kind }) }),
+      )
       return id
     },
     async restore(project) {

@@ -11,13 +11,15 @@ export interface ProjectCard {
   changed: number
   /** The lesson that the project was copied from. The project keeps that lesson's outside world and saved requests. */
   lesson?: string | undefined
+  /** Set if the files are the draft of a lesson, which the editor for lessons lists and opens. */
+  kind?: 'lesson' | undefined
 }
 
 export interface Project extends ProjectCard {
   files: Files
 }
 
-export type NewProject = Pick<Project, 'name' | 'files' | 'lesson'>
+export type NewProject = Pick<Project, 'name' | 'files' | 'lesson' | 'kind'>
 
 /** Each call rejects if the browser blocks storage or has no room. */
 export interface ProjectStorage {

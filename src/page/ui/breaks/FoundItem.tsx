@@ -31,7 +31,7 @@ export function FoundItem({ found, isStale, breaks }: { found: Found; isStale: b
   const { cause, title, story, rule, drawn, code, exception, lesson, check } = finding
   const advice = finding.advice ?? (drawn.length > 0 ? ADVICE[rule] : undefined)
   const isEditable = useWorkspace(({ hold }) => canEdit(hold))
-  const { open, retry, debug, saveCheck } = breaks.getState()
+  const { open, retry, debug, saveCheck, toExercise } = breaks.getState()
   const isGone = retried === 'gone' || retried === 'changed'
   return (
     <div role="listitem" className={styles.found} data-gone={isGone}>
@@ -78,7 +78,12 @@ export function FoundItem({ found, isStale, breaks }: { found: Found; isStale: b
             Debug it
           </Button>
         )}
-        {check && (
+        {toExercise && !isStale && !isGone && (
+          <Button size="sm" aria-description={title} isDisabled={!isEditable} onPress={() => void toExercise(finding)}>
+            Make it an exercise
+          </Button>
+        )}
+        {check && !toExercise && (
           <Button
             size="sm"
             icon={<FilePlus2 aria-hidden />}

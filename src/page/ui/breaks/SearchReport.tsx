@@ -4,7 +4,7 @@ import { GENERAL_RULES } from '../../../contract/general-rules.ts'
 import type { SwarmPlan } from '../../../contract/swarm.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { isEditedSince, type BreaksState, type BreaksStore } from '../../stores/breaks/state.ts'
-import { useWorkspace } from '../../stores/index.ts'
+import { useLessonStores, useWorkspace } from '../../stores/index.ts'
 import { Button, Mark } from '../design/index.ts'
 import { TextWithLinks } from '../panels/parts/TextWithLinks.tsx'
 import { Endpoints } from './Endpoints.tsx'
@@ -32,7 +32,8 @@ const LIST = new Intl.ListFormat('en-GB')
 export function SearchReport({ breaks }: { breaks: BreaksStore }) {
   const state = useStore(breaks)
   const { status, phase, failure, plan, searched, runs, budget, faults, found } = state
-  const files = servicesIn(useWorkspace((workspace) => workspace.files))
+  const shown = useWorkspace((workspace) => workspace.files)
+  const files = useLessonStores().labFiles?.() ?? servicesIn(shown)
   const isOver = status === 'done' || status === 'stopped'
   const isStale = searched !== null && isEditedSince(searched, files)
   const isFixed = found.length > 0 && found.every((one) => one.retried === 'gone' && !isEditedSince(one.run, files))

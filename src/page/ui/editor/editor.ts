@@ -303,8 +303,21 @@ const inOneWay = (text: string): string => text.replaceAll(/\r\n?/g, '\n')
 /** Replaces the text as an edit, so that Undo restores the text from before a reset. */
 function replaceText(model: monaco.editor.ITextModel, text: string): void {
   model.pushStackElement()
-  model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null)
+  model.pushEditOperations([], [changeOf(model, text)], () => null)
   model.pushStackElement()
+}
+
+/** Returns an edit of only the lines that differ, so that a cursor elsewhere stays where it is. */
+function changeOf(model: monaco.editor.ITextModel, text: string): monaco.editor.IIdentifiedSingleEditOperation {
+  const [old, now] = [model.getLinesContent(), text.replace(/^\uFEFF/, '').split(/\r\n?|\n/)]
+  // At least one line of each is left to replace.
+  const most = Math.min(old.length, now.length) - 1
+  let [head, tail] = [0, 0]
+  while (head < most && old[head] === now[head]) head++
+  while (head + tail < most && old.at(-1 - tail) === now.at(-1 - tail)) tail++
+  const last = old.length - tail
+  const range = new monaco.Range(head + 1, 1, last, model.getLineMaxColumn(last))
+  return { range, text: now.slice(head, now.length - tail).join('\n') }
 }
 
 function monacoMarker({ line, message }: Marker, model: monaco.editor.ITextModel): monaco.editor.IMarkerData {

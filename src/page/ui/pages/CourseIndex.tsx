@@ -55,7 +55,8 @@ export function CourseIndex() {
         <OwnFolder />
       </main>
       <footer className={styles.foot}>
-        <WhereLabsRun /> <Link href="/manual">Manual</Link> · <Link href="/accessibility">Accessibility</Link> ·{' '}
+        <WhereLabsRun /> <Link href="/manual">Manual</Link> · <Link href="/write">Write a lesson</Link> ·{' '}
+        <Link href="/accessibility">Accessibility</Link> ·{' '}
         <a href={NOTICES_FILE} target="_blank">
           Licences
         </a>

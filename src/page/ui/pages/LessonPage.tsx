@@ -11,12 +11,19 @@ import { whenIdle } from '../common/idle.ts'
 import { useTitle } from '../common/use-title.ts'
 import styles from '../workbench/Page.module.css'
 import { PARTS } from '../lab-page/parts.ts'
+import type { WorkbenchParts } from '../workbench/parts.ts'
 import { Workbench } from '../workbench/Workbench.tsx'
 
 const SharedBanner = lazy(() => import('../share/SharedBanner.tsx'))
 
-/** `aboutShared`: says whose run this is, in place of the banner's own words. */
-export default function LessonPage({ aboutShared }: { aboutShared?: ReactNode }) {
+interface LessonPageProps {
+  /** Says whose run this is, in place of the banner's own words. */
+  aboutShared?: ReactNode
+  header?: ReactNode
+  parts?: WorkbenchParts
+}
+
+export default function LessonPage({ aboutShared, header = <LessonHeader />, parts = PARTS }: LessonPageProps) {
   const { shared } = useLessonStores()
   const { id, title } = useLesson()
   useTitle(title)
@@ -29,13 +36,13 @@ export default function LessonPage({ aboutShared }: { aboutShared?: ReactNode })
   return (
     <LessonCommands>
       <div className={styles.page}>
-        <LessonHeader />
+        {header}
         {shared !== null && (
           <Suspense>
             <SharedBanner shared={shared} about={aboutShared} />
           </Suspense>
         )}
-        <Workbench parts={PARTS} />
+        <Workbench parts={parts} />
       </div>
       <ServiceFailureToasts />
       <Toasts />

@@ -9,8 +9,14 @@ import styles from './ProjectList.module.css'
 const changedText = (ms: number): string =>
   new Date(ms).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
 
-/** The learner's projects. A deletion can be undone as long as the list is shown. */
-export function ProjectList() {
+const KINDS = {
+  project: { title: 'Your projects', plural: 'projects', address: '/playground' },
+  lesson: { title: 'Your drafts', plural: 'drafts', address: '/write' },
+}
+
+/** The learner's projects, or an author's drafts. A deletion can be undone as long as the list is shown. */
+export function ProjectList({ kind }: Pick<ProjectCard, 'kind'>) {
+  const { title, plural, address } = KINDS[kind ?? 'project']
   const { projects } = useAppStores()
   const [cards, setCards] = useState<ProjectCard[] | null>(null)
   const [deleted, setDeleted] = useState<Project[]>([])
@@ -20,13 +26,13 @@ export function ProjectList() {
       try {
         const all = await projects()
         await work?.(all)
-        setCards(await all.list())
+        setCards((await all.list()).filter((card) => card.kind === kind))
         setProblem('')
       } catch (error) {
         setProblem(messageOf(error))
       }
     },
-    [projects],
+    [projects, kind],
   )
   useEffect(() => {
     // Another tab may have changed the projects.
@@ -55,15 +61,15 @@ export function ProjectList() {
 
   return (
     <section aria-labelledby="projects">
-      <h2 id="projects">Your projects</h2>
+      <h2 id="projects">{title}</h2>
       {problem !== '' && <p role="alert">{problem}</p>}
       {cards?.length === 0 && (
-        <p className={styles.soft}>None yet. Your projects are saved in this browser as you type, and listed here.</p>
+        <p className={styles.soft}>None yet. Your {plural} are saved in this browser as you type, and listed here.</p>
       )}
       <ul className={styles.list}>
         {cards?.map(({ id, name, changed }) => (
           <li key={id} className={styles.row}>
-            <Link href={`/playground/${id}`} className={styles.link}>
+            <Link href={`${address}/${id}`} className={styles.link}>
               <b>{name}</b> <span className={styles.soft}>Changed {changedText(changed)}</span>
             </Link>
             <IconButton label={`Duplicate ${name}`} onPress={() => void duplicate(id)}>

@@ -1,9 +1,8 @@
 import { ArrowRight, Plus } from 'lucide-react'
 import { Fragment, useId, useRef } from 'react'
 import type { AddKind, TemplateId } from '../../../contract/scaffold.ts'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores, type NewProject } from '../../stores/index.ts'
 import { KINDS } from './add/kinds.ts'
-import { useCreateProject } from './use-create-project.ts'
 import styles from './Templates.module.css'
 
 /** A service in a card's diagram. `beside`: it does not follow from the one before it. */
@@ -65,10 +64,9 @@ const CARDS: Record<TemplateId, Card> = {
   },
 }
 
-/** [PG7] One card for each template. A click creates the project and opens it. */
-export function Templates() {
+/** [PG7] One card for each template. A click passes its project to `create`. */
+export function Templates({ create }: { create(make: () => Promise<NewProject>): Promise<void> }) {
   const { scaffold } = useAppStores()
-  const create = useCreateProject()
   const isCreating = useRef(false)
   const start = async (id: TemplateId) => {
     // A double click creates one project.

@@ -73,7 +73,7 @@ export function PhoneLayout() {
 function subjectOf({ sitting, folder, playground, lesson }: LessonStores): string {
   if (sitting !== undefined) return 'Sitting'
   if (folder !== null) return 'Folder'
-  if (playground !== undefined) return 'Project'
+  if (playground !== undefined && !playground.card.getState().kind) return 'Project'
   return lesson.id === HOSTED ? 'Host' : 'Lesson'
 }
 

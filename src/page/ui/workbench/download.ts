@@ -1,19 +1,19 @@
-import { zipSync, type Zippable } from 'fflate'
-import { bytesOf, type Files } from '../../../contract/files.ts'
+import type { Files } from '../../../contract/files.ts'
 import { messageOf } from '../../../lib/error-message.ts'
 import type { LessonStores } from '../../stores/index.ts'
 import { saveAs, tell, toast } from '../design/index.ts'
-
-const UNIX = 3
+import { zipOf } from './zip.ts'
 
 /** [PG13] Saves the workspace as a zip, with a project that runs on the learner's own machine. */
 export async function downloadProject(stores: LessonStores): Promise<void> {
-  const { lesson, playground, project } = stores
+  const { lesson, playground, project, download } = stores
+  if (download) return download()
   const title = playground?.card.getState().name
   const name = title === undefined ? (lesson.id.split('/').at(-1) ?? 'lab') : slugOf(title)
   try {
     const [exported, extras] = await Promise.all([project(), extrasOf(stores)])
     const files = { ...extras, ...exported }
+    // Compose names its project after the folder, which therefore needs a Latin letter or a digit.
     saveAs(`${name}.zip`, zipOf(files, /[a-z\d]/i.test(name) ? name : 'project'), 'application/zip')
     if (!Object.hasOwn(files, 'faultline/export.json')) toast(withoutDocker(files), 'degraded')
   } catch (error) {
@@ -40,14 +40,3 @@ const withoutDocker = (files: Files): string =>
   !Object.keys(files).some((path) => /compose\.ya?ml$/.test(path))
     ? 'Downloaded. This project has no Compose file: run it with “sam build && sam local start-api”.'
     : 'Downloaded as it is. To get the files for Docker as well, fix the problems that stop the lab from starting.'
-
-/** Compose names its project after `folder`, which therefore needs a Latin letter or a digit. */
-function zipOf(files: Files, folder: string): Uint8Array<ArrayBuffer> {
-  const entries: Zippable = {}
-  for (const [path, file] of Object.entries(files)) {
-    // A project keeps no file modes, but Docker can only start a script that is executable.
-    const mode = typeof file === 'string' && file.startsWith('#!') ? 0o100755 : 0o100644
-    entries[`${folder}/${path}`] = [bytesOf(file), { os: UNIX, attrs: mode << 16 }]
-  }
-  return zipSync(entries) as Uint8Array<ArrayBuffer>
-}

@@ -38,6 +38,7 @@ export function destinations({ cards }: Pick<AppStores, 'cards'>, goTo: PageActi
   return [
     ...(cards.some(({ daily }) => daily) ? [to('today', 'Incident of the day', '/today')] : []),
     to('playground', 'Playground', '/playground'),
+    to('write', 'Write a lesson', '/write'),
     to('progress', 'Your progress', '/progress'),
     to('certificate', 'Your certificate', '/certificate'),
     to('verify', 'Verify a certificate', '/verify'),

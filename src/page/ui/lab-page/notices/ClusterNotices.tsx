@@ -13,7 +13,8 @@ export default function ClusterNotices() {
   const stores = useLessonStores()
   const began = useRun((run) => run.began)
   const events = useRun((run) => run.events)
-  const files = useWorkspace((workspace) => workspace.files)
+  const shown = useWorkspace((workspace) => workspace.files)
+  const files = stores.labFiles?.() ?? shown
   const cluster = useMemo(() => began && new ClusterFiles(began, events), [began, events])
   // As text, so that this renders again only when the answer changes.
   const text = useRun(() => JSON.stringify(cluster?.unapplied(files) ?? {}))

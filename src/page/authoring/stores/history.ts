@@ -1,0 +1,48 @@
+import { NOTE } from '../../../authoring/editing/draft.ts'
+import { editsOf, textsOf, type FileEdits, type Files } from '../../../contract/files.ts'
+import type { StorePorts } from '../../stores/index.ts'
+import { mergeVersions } from '../../stores/versions/merge.ts'
+import type { Version } from '../../stores/versions/types.ts'
+import { isProved, type ProofState } from './proof.ts'
+
+export const VERSION_MINUTES = 5
+
+/** Pictures and models would make each version large, and nobody edits them here. */
+export function versionedIn(draft: Files): Files {
+  const { [NOTE]: _note, ...texts } = textsOf(draft)
+  return texts
+}
+
+export interface History {
+  /** Is told the draft as it was before each edit. */
+  beforeEdit(draft: Files, proof: ProofState): void
+  load(): Promise<Version[]>
+  /** Keeps the present draft, and returns the edits that turn it into the version. */
+  leaveFor(version: Version, draft: Files): Promise<FileEdits>
+}
+
+/**
+ * [AU4] Keeps a draft as it was before the first edit of a visit, and then every few minutes. A version has whole
+ * files, so that it still fits after the draft has come out of a backup.
+ */
+export function createHistory(draftId: string, ports: Pick<StorePorts, 'versionStorage' | 'now'>): History {
+  let last = -Infinity
+  async function keep(draft: Files, result: Pick<Version, 'outcome' | 'passed' | 'total'>): Promise<void> {
+    const version = { at: (last = ports.now()), edits: versionedIn(draft), ...result }
+    await (await ports.versionStorage()).update(draftId, (stored) => mergeVersions([version], stored))
+  }
+  return {
+    beforeEdit(draft, proof) {
+      if (ports.now() - last < VERSION_MINUTES * 60_000) return
+      const rows = proof.status === 'done' ? proof.rows : []
+      const outcome = rows.length === 0 ? 'unchecked' : isProved(proof) ? 'passed' : 'failed'
+      // If the storage is full, saving the draft fails too, and the editor says so.
+      keep(draft, { outcome, passed: rows.filter(({ ok }) => ok).length, total: rows.length }).catch(() => {})
+    },
+    load: async () => (await ports.versionStorage()).load(draftId),
+    async leaveFor(version, draft) {
+      await keep(draft, { outcome: 'replaced', passed: 0, total: 0 })
+      return editsOf(versionedIn(draft), version.edits as Files)
+    },
+  }
+}

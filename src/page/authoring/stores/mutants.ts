@@ -1,0 +1,33 @@
+import { followingYaml, freeMutantName, MUTANT_YAML, mutantEdits } from '../../../authoring/editing/mutant-files.ts'
+import { firstCheckOf } from '../../../authoring/editing/view.ts'
+import type { Mutation } from '../../../authoring/mutate.ts'
+import { starterOf } from '../../../contract/milestones.ts'
+import { overlay } from '../../../course/lesson/overlay.ts'
+import { focusOn } from './navigate.ts'
+import type { OpenDraft } from './open-draft.ts'
+
+/** Shows the solution under a new name. The first edit makes it a wrong solution. */
+export const beginMutant = (draft: OpenDraft, mistake: string): void =>
+  focusOn(draft, { kind: 'mutant', name: freeMutantName(draft.files.getState().files, mistake) })
+
+/** Keeps a wrong solution that `mutate` has found. */
+export async function keepMutation(draft: OpenDraft, { file, source, what, line }: Mutation): Promise<void> {
+  const { draft: files, loaded } = await draft.read()
+  const solved = overlay(starterOf(loaded.lesson), loaded.lesson.solution)
+  const name = freeMutantName(files, what)
+  draft.write(mutantEdits(files, name, solved, { ...solved, [file]: source }, firstCheckOf(files)))
+  draft.state.setState({ focus: { kind: 'mutant', name } })
+  draft.ui.getState().revealCode(file, line)
+}
+
+/** Deletes a wrong solution, and returns a function that brings it back. */
+export function deleteMutant(draft: OpenDraft, name: string): () => void {
+  const own = Object.entries(draft.files.getState().files).filter(([path]) => path.startsWith(`mutants/${name}/`))
+  draft.state.setState({ focus: { kind: 'solution' } })
+  draft.write(Object.fromEntries(own.map(([path]) => [path, null])))
+  return () => void draft.write(Object.fromEntries(own))
+}
+
+/** Lets a wrong solution's mutant.yaml follow what the checks do with it. */
+export const followResults = (draft: OpenDraft, name: string): void =>
+  void draft.write({ [`mutants/${name}/${MUTANT_YAML}`]: followingYaml(firstCheckOf(draft.files.getState().files)) })

@@ -1,0 +1,94 @@
+import { lockIn } from '../../../authoring/editing/view.ts'
+import type { Files } from '../../../contract/files.ts'
+import type { Lesson } from '../../../contract/lesson.ts'
+import { PACKAGE_LOCK } from '../../../contract/packages.ts'
+import { formatProblem } from '../../../contract/usage-error.ts'
+import type { UntrustedLesson } from '../../../course/lesson/untrusted/read-folder.ts'
+import { groundOfLink } from '../../stores/folder/lesson.ts'
+import type { AppStores, LessonStores, StorePorts } from '../../stores/index.ts'
+import { openOwnRun } from '../../stores/own-run.ts'
+import { openPackages } from '../../stores/packages.ts'
+import { autosaveWorkspace, loadDraft, NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
+import { createProgress } from '../../stores/progress.ts'
+import { runLinkOf } from '../../stores/share-link.ts'
+import { lazyTerminal } from '../../stores/terminal/lazy-terminal.ts'
+import { createWorkspace } from '../../stores/workspace.ts'
+import type { Authoring } from './authoring.ts'
+
+/**
+ * [AU11] The page's stores as a lesson from outside the course sees them. Its results last as long as it is open, and
+ * reach neither the learner's progress nor a school or a platform.
+ */
+export function apartFromCourse({ app, ports }: Authoring): AppStores {
+  const progress = createProgress({ load: async () => [], save: async () => {} }, ports.now)
+  progress.setState({ loaded: true })
+  const { schoolWork: _schoolWork, ...rest } = app
+  return { ...rest, progress, answers: null, school: null, platform: null }
+}
+
+interface Visit {
+  app: AppStores
+  /** The lesson's folder, for its packages. */
+  files: Files
+  /** Whether the learner's files are saved in this browser. */
+  isKept: boolean
+}
+
+/** Opens a lesson that the course does not have, as a learner gets it. */
+export async function openAsLearner(
+  loaded: UntrustedLesson,
+  authoring: Authoring,
+  visit: Visit,
+): Promise<LessonStores> {
+  if (loaded.problems.length > 0) throw new Error(loaded.problems.slice(0, 3).map(formatProblem).join('\n'))
+  const { settings, progress } = visit.app
+  const links = await authoring.ports.links()
+  const { sitting: _sitting, runtime: _runtime, ...given } = loaded.lesson
+  // No lesson of a course has this id. A corrected copy keeps the work, unless its starter has changed.
+  const lesson: Lesson = { ...given, id: `shared/${given.id.split('/')[1]}~${links.digestOf(given.start)}` }
+  let lock = lockIn(visit.files)
+  const ports: StorePorts = {
+    ...authoring.ports,
+    readLab: (files) => authoring.ports.readLab({ ...files, ...lock }),
+    loadWorld: () => authoring.ports.loadWorld(loaded.worldOf ?? ''),
+  }
+  const { draft = null, stored = null, problem = '' } = visit.isKept ? await loadDraft(lesson.id, ports) : {}
+  const workspace = createWorkspace(lesson, draft)
+  if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
+  const from = { stored, restored: draft !== stored, tab: ports.newId() }
+  const autosave = visit.isKept ? autosaveWorkspace(lesson, workspace, from, ports) : NO_AUTOSAVE
+  const files = () => workspace.getState().files
+  const own = openOwnRun(
+    workspace,
+    {
+      lesson,
+      files,
+      checks: () => lesson.checks,
+      onVerdict: (verdict) => void progress.getState().record(lesson.id, verdict),
+    },
+    settings,
+    ports,
+  )
+  const run = own.run.store
+  const saveLock = (text: string): void => void (lock = { [PACKAGE_LOCK]: text })
+  const packages = openPackages(
+    { workspace, run, files: () => ({ ...files(), ...lock }), starts: false, saveLock },
+    ports,
+  )
+  return {
+    ...{ lesson, workspace, autosave, run, checks: own.checks.store, ui: own.ui, tryOut: own.tryOut },
+    shared: null,
+    folder: null,
+    ...(own.experiments && { experiments: own.experiments }),
+    ...packages.stores,
+    terminal: lazyTerminal(run, workspace, settings, ports, lesson),
+    project: () => ports.projectOf(lesson, { ...files() }),
+    share: async () => links.writeLink(await runLinkOf(groundOfLink(lesson), run.getState(), own.ui.getState(), ports)),
+    async dispose() {
+      packages.dispose()
+      own.dispose()
+      ports.runtime.release?.()
+      await autosave.dispose()
+    },
+  }
+}

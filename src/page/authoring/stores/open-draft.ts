@@ -1,0 +1,197 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import { under } from '../../../authoring/editing/draft.ts'
+import { firstDrawOf, runFilesOf, type Focus } from '../../../authoring/editing/view.ts'
+import { applyEdits, editsOf, textsOf, type FileEdits, type Files } from '../../../contract/files.ts'
+import { checksIn } from '../../../contract/folder.ts'
+import type { Lesson } from '../../../contract/lesson.ts'
+import type { SandboxRuntime } from '../../../contract/runtime.ts'
+import { filesUnder } from '../../../course/lesson/overlay.ts'
+import { groundOfLink, lessonOf } from '../../stores/folder/lesson.ts'
+import type { LessonStores, StorePorts } from '../../stores/index.ts'
+import { openOwnRun } from '../../stores/own-run.ts'
+import { openPackages } from '../../stores/packages.ts'
+import { autosaveWorkspace, loadDraft } from '../../stores/persist/autosave.ts'
+import { draftIdOf } from '../../stores/playground/ids.ts'
+import { runLinkOf } from '../../stores/share-link.ts'
+import { lazyTerminal } from '../../stores/terminal/lazy-terminal.ts'
+import { canEdit, createWorkspace, type WorkspaceStore } from '../../stores/workspace.ts'
+import { NOT_HERE, type Authoring } from './authoring.ts'
+import { createHistory, type History } from './history.ts'
+import type { Library } from './library.ts'
+import { createMutations } from './mutations.ts'
+import { createProof, type Proof } from './proof.ts'
+import { Prover } from './prover.ts'
+import { readDraft, type Reading } from './reading.ts'
+import { showFiles } from './shown-files.ts'
+
+export interface DraftState {
+  focus: Focus
+  reading: Reading
+  /** The offset of the cursor in lesson.md, once the author has put it there. */
+  cursor: number | undefined
+}
+
+/** A draft that is open in the editor. Its `workspace` shows one version of the services; `files` is all of it. */
+export interface OpenDraft extends LessonStores {
+  id: string
+  files: WorkspaceStore
+  state: StoreApi<DraftState>
+  library: Library
+  prover: Prover
+  proof: Proof['store']
+  mutations: ReturnType<typeof createMutations>
+  history: History
+  /** Changes the draft. Returns false if that changes nothing, or if another tab is editing it. */
+  write(edits: FileEdits): boolean
+  /** Resolves to the reading of the draft as it is now. */
+  read(): Promise<Reading>
+}
+
+/** How long (ms) typing has to pause before the draft is read again. */
+const READ_AFTER_MS = 200
+
+/** The table has a sandbox of its own, so the author's needs none that waits for Check. */
+function withoutPreparing(ports: StorePorts): StorePorts {
+  const plain = (runtime: SandboxRuntime): SandboxRuntime => ({ ...runtime, prepareCheck() {} })
+  const { runtime, runtimeFor } = ports
+  return {
+    ...ports,
+    runtime: plain(runtime),
+    ...(runtimeFor && { runtimeFor: (...given) => plain(runtimeFor(...given)) }),
+  }
+}
+
+/** Opens a draft. It is stored like a project of the playground. `tell` shows a message. */
+export async function openDraft(id: string, authoring: Authoring, tell: (text: string) => void): Promise<OpenDraft> {
+  const [storage, projects] = await Promise.all([authoring.ports.projects(), authoring.app.projects()])
+  const project = await storage.read(id)
+  if (project?.kind !== 'lesson') throw new Error(NOT_HERE)
+  const ports: StorePorts = {
+    ...withoutPreparing(authoring.ports),
+    drafts: storage.drafts,
+    loadWorld: () => authoring.ports.loadWorld(state.getState().reading.loaded.worldOf ?? ''),
+  }
+  const { files: first, ...card } = project
+  const stored: Lesson = { ...lessonOf(project.name, first), id: draftIdOf(id), open: [] }
+  const loaded = await loadDraft(stored.id, ports)
+  if (loaded.problem !== '') throw new Error(loaded.problem)
+  const files = createWorkspace(stored, loaded.draft)
+  const draft = (): Files => files.getState().files
+  const library = await authoring.library(draft())
+  const reading = await readDraft(draft(), library)
+  const state = createStore<DraftState>()(() => ({ focus: { kind: 'starter' }, reading, cursor: undefined }))
+  const from = { stored: loaded.stored, restored: loaded.draft !== loaded.stored, tab: ports.newId() }
+  const autosave = autosaveWorkspace(stored, files, from, ports)
+
+  function write(edits: FileEdits): boolean {
+    const { hold, revision } = files.getState()
+    const next = applyEdits(draft(), edits)
+    if (!canEdit(hold) || Object.keys(editsOf(draft(), next)).length === 0) return false
+    history.beforeEdit(draft(), proof.store.getState())
+    files.setState({ files: next, revision: revision + 1 })
+    return true
+  }
+  const history = createHistory(stored.id, ports)
+  const prover = new Prover(authoring.ports, write)
+  // A drill or an exam takes many minutes to prove.
+  const proof = createProof(prover, ports.timers, write, reading.loaded.lesson.sitting !== undefined)
+  const mutations = createMutations(prover)
+
+  /** The run and the checks keep this object, so it is changed in place. React gets a copy. */
+  const lesson: Lesson = {
+    ...stored,
+    ...reading.settled,
+    start: {},
+    open: ['lesson.md', ...reading.loaded.lesson.open],
+  }
+  let lessonInView = { ...lesson }
+  const view = () => ({ focus: state.getState().focus, ground: state.getState().reading.ground })
+  const { workspace, refresh } = showFiles(lesson, {
+    folder: files,
+    view,
+    write,
+    cameBack: (paths) => tell(`${paths.join(', ')} cannot be deleted here: it comes from ${BELOW[view().focus.kind]}.`),
+  })
+  let running: Files = {}
+  const runFiles = (): Files => {
+    const next = runFilesOf(draft(), view().focus, view().ground)
+    return Object.keys(editsOf(running, next)).length === 0 ? running : (running = next)
+  }
+  const checks = (): Files => checksIn(under('checks', filesUnder(firstDrawOf(draft()), 'checks')))
+  const own = openOwnRun(workspace, { lesson, files: runFiles, checks, onVerdict() {} }, authoring.app.settings, ports)
+  const packages = openPackages({ workspace, run: own.run.store, files: runFiles, starts: false }, ports)
+
+  let cancelReading = (): void => {}
+  let isClosed = false
+  async function read(): Promise<Reading> {
+    cancelReading()
+    const last = state.getState().reading
+    if (last.draft === draft()) return last
+    const next = await readDraft(draft(), library, last)
+    if (isClosed) return next
+    if (next.draft !== draft()) return read()
+    lessonInView = { ...Object.assign(lesson, next.settled) }
+    state.setState({ reading: next })
+    proof.begin(next)
+    // The list of drafts shows the title. If the browser refuses this, it refuses the draft too, and says so.
+    if (next.settled.title !== last.settled.title) projects.rename(id, next.settled.title).catch(() => {})
+    return next
+  }
+  const stops = [
+    files.subscribe((now, before) => {
+      refresh()
+      if (now.files === before.files) return
+      proof.outdate()
+      cancelReading()
+      cancelReading = ports.timers.after(
+        READ_AFTER_MS,
+        () => void read().catch((error: unknown) => tell(String(error))),
+      )
+    }),
+    state.subscribe((now, before) => {
+      if (now.focus !== before.focus || now.reading !== before.reading) refresh()
+    }),
+  ]
+  proof.begin(reading)
+
+  return {
+    get lesson() {
+      return lessonInView
+    },
+    ...{ id, files, state, library, prover, proof: proof.store, mutations, history, write, read },
+    ...{ workspace, autosave, run: own.run.store, checks: own.checks.store, ui: own.ui, breaks: own.breaks },
+    labFiles: runFiles,
+    shared: null,
+    folder: null,
+    playground: {
+      card: createStore(() => card),
+      rename: (name) => projects.rename(id, name),
+      shareFiles: () => Promise.reject(new Error('Choose Publish to share a lesson.')),
+    },
+    ...(own.experiments && { experiments: own.experiments }),
+    ...packages.stores,
+    terminal: lazyTerminal(own.run.store, workspace, authoring.app.settings, ports, lesson),
+    project: () => ports.projectOf({ ...lesson, checks: textsOf(checks()) }, runFiles()),
+    share: async () =>
+      (await ports.links()).writeLink(
+        await runLinkOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports),
+      ),
+    async dispose() {
+      isClosed = true
+      for (const stop of [
+        ...stops,
+        cancelReading,
+        proof.dispose,
+        mutations.getState().stop,
+        packages.dispose,
+        own.dispose,
+      ])
+        stop()
+      prover.release()
+      ports.runtime.release?.()
+      await autosave.dispose()
+    },
+  }
+}
+
+const BELOW = { starter: 'the template', solution: 'the starter', mutant: 'the solution' }

@@ -1,0 +1,161 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import { checkLesson, type CheckOptions } from '../../../authoring/check-lesson.ts'
+import { afterReport, withoutGoneChecks } from '../../../authoring/editing/bookkeeping.ts'
+import { WITHHELD } from '../../../authoring/editing/draft.ts'
+import { followsResults } from '../../../authoring/editing/mutant-files.ts'
+import type { LessonHost } from '../../../authoring/lesson-host.ts'
+import { proveLesson } from '../../../authoring/prove-lesson.ts'
+import type { VariantReport } from '../../../authoring/variant-report.ts'
+import { namesOfChecks } from '../../../contract/check-names.ts'
+import { textsOf, type FileEdits } from '../../../contract/files.ts'
+import type { LoadedLesson } from '../../../contract/lesson.ts'
+import { formatProblem, UsageError } from '../../../contract/usage-error.ts'
+import { filesUnder } from '../../../course/lesson/overlay.ts'
+import { asRead } from '../../../course/lesson/untrusted/read-folder.ts'
+import { messageOf } from '../../../lib/error-message.ts'
+import type { Timers } from '../../stores/ports.ts'
+import type { Prover } from './prover.ts'
+import type { Reading } from './reading.ts'
+
+/** A line of the table of `faultline check`. A lesson with several draws has one for each. */
+export type Row = Omit<VariantReport, 'kind'> & { kind: VariantReport['kind'] | 'withheld' }
+
+export interface ProofState {
+  /** `blocked`: the lesson has a mistake with which no check can run. */
+  status: 'running' | 'done' | 'blocked' | 'paused'
+  /** The results for the present files so far, and those for earlier files that have none yet. */
+  rows: readonly Row[]
+  earlier: readonly Row[]
+  /** Why the lesson could not be checked, apart from the problems in its files. */
+  broken: readonly string[]
+  setPaused(isPaused: boolean): void
+}
+
+export interface Proof {
+  store: StoreApi<ProofState>
+  /** The draft has changed, and is not read yet. */
+  outdate(): void
+  begin(reading: Reading): void
+  dispose(): void
+}
+
+/** How long (ms) typing has to pause before code runs. */
+const QUIET_MS = 800
+
+export const isSameRow = (a: Pick<Row, 'kind' | 'name'>, b: Pick<Row, 'kind' | 'name'>): boolean =>
+  a.kind === b.kind && a.name === b.name
+
+export const isProved = ({ status, rows, broken }: ProofState): boolean =>
+  status === 'done' && broken.length === 0 && rows.every(({ ok }) => ok)
+
+/** A mistake in the text, or in one wrong solution, does not keep the rest from being checked. */
+function runnable(loaded: LoadedLesson): LoadedLesson {
+  const isSound = (name: string): boolean => !loaded.problems.some(({ file }) => file.startsWith(`mutants/${name}/`))
+  return {
+    ...loaded,
+    problems: loaded.fatal,
+    mutants: loaded.mutants.filter(({ name }) => isSound(name)),
+    ...(loaded.variants && { variants: loaded.variants.map(runnable) }),
+  }
+}
+
+/** Runs further checks on the solution, beside the lesson's own files in checks/. */
+export async function onSolution(
+  host: LessonHost,
+  loaded: LoadedLesson,
+  added: Record<string, string>,
+  options: CheckOptions,
+): Promise<VariantReport> {
+  const lesson = { ...loaded.lesson, checks: { ...loaded.lesson.checks, ...added } }
+  const only = namesOfChecks(added).join(' or ')
+  const report = await checkLesson(
+    host,
+    { ...loaded, lesson, problems: [] },
+    { ...options, solution: true, only },
+    () => {},
+  )
+  return report.variants[0]!
+}
+
+/** [AU6] Keeps the table of `faultline check` up to date with a draft. `write` changes the draft, if it may be edited. */
+export function createProof(
+  prover: Prover,
+  timers: Timers,
+  write: (edits: FileEdits) => boolean,
+  isPaused: boolean,
+): Proof {
+  let running = new AbortController()
+  let latest: Reading | undefined
+  const store = createStore<ProofState>()((set) => ({
+    status: isPaused ? 'paused' : 'running',
+    rows: [],
+    earlier: [],
+    broken: [],
+    setPaused(pauses) {
+      set({ status: pauses ? 'paused' : 'running' })
+      if (pauses) running.abort()
+      else if (latest) begin(latest)
+    },
+  }))
+
+  function outdate(): void {
+    running.abort()
+    const { status, rows, earlier } = store.getState()
+    const kept = earlier.filter((old) => !rows.some((row) => isSameRow(row, old)))
+    store.setState({
+      status: status === 'paused' ? status : 'running',
+      rows: [],
+      earlier: [...rows, ...kept],
+      broken: [],
+    })
+  }
+
+  function begin(reading: Reading): void {
+    latest = reading
+    outdate()
+    if (store.getState().status === 'paused' || write(withoutGoneChecks(reading.draft, reading.loaded))) return
+    if (reading.loaded.fatal.length > 0) return store.setState({ status: 'blocked', earlier: [] })
+    const { signal } = (running = new AbortController())
+    const end = (state: Partial<ProofState>): void => {
+      if (!signal.aborted) store.setState({ status: 'done', earlier: [], ...state })
+    }
+    const cancel = timers.after(
+      QUIET_MS,
+      () => void prove(reading, signal).then(end, (error: unknown) => end({ broken: reasonsOf(error) })),
+    )
+    signal.addEventListener('abort', cancel)
+  }
+
+  async function prove(reading: Reading, signal: AbortSignal): Promise<Partial<ProofState>> {
+    const { draft } = reading
+    const [host, loaded] = [await prover.hostFor(reading, signal), runnable(reading.loaded)]
+    const add = (row: Row): void => {
+      if (!signal.aborted) store.setState(({ rows }) => ({ rows: [...rows, row] }))
+    }
+    const { run } = prover.memory
+    let isFirstDraw = true
+    const { broken } = await proveLesson(
+      host,
+      loaded,
+      { run, fix: !loaded.lesson.sitting, mayFix: (name) => followsResults(draft, name) },
+      {
+        variant: (report) =>
+          signal.aborted || (isFirstDraw && write(afterReport(draft, loaded, report))) || add(report),
+        drawn: () => (isFirstDraw = false),
+      },
+    )
+    const withheld = Object.entries(textsOf(asRead(filesUnder(draft, WITHHELD))))
+    if (withheld.length > 0 && !loaded.lesson.sitting) {
+      const added = Object.fromEntries(withheld.map(([path, text]) => [`checks/withheld/${path}`, text]))
+      add({ ...(await onSolution(host, loaded, added, { run })), kind: 'withheld', name: '' })
+    }
+    return { broken }
+  }
+
+  return { store, outdate, begin, dispose: () => running.abort() }
+}
+
+export const reasonsOf = (error: unknown): string[] => [
+  messageOf(error),
+  ...(error instanceof UsageError ? error.problems.map(formatProblem) : []),
+]

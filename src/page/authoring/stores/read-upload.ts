@@ -1,0 +1,26 @@
+import { isOfLesson, lessonAt } from '../../../authoring/sharing/on-disk.ts'
+import { contentOf, type Files } from '../../../contract/files.ts'
+import { LESSON_LIMITS, type LessonFolder } from '../../../contract/lesson-folder.ts'
+import { plural } from '../../../lib/plural.ts'
+import type { Upload } from './authoring.ts'
+
+/** [AU10] Reads the lesson in the folder `place` of a zip or a folder: all of it, or else none. */
+export async function readUpload({ name, origin, entries, left }: Upload, place: string): Promise<LessonFolder> {
+  const own = entries.filter(({ path }) => isOfLesson(place, path))
+  const lost = left.find(({ path }) => isOfLesson(place, path))
+  if (lost) throw new Error(`${lost.path} in ${origin} cannot be read: ${lost.why}.`)
+  const bytes = own.reduce((sum, { size }) => sum + size, 0)
+  if (own.length > LESSON_LIMITS.files || bytes > LESSON_LIMITS.bytes)
+    throw new Error(
+      `The lesson in ${origin} has ${plural(own.length, 'file')} with ${Math.ceil(bytes / 1e5) / 10} MB. ` +
+        `The limits are ${LESSON_LIMITS.files} files and ${LESSON_LIMITS.bytes / 1e6} MB: remove what it does not need.`,
+    )
+  const files: Files = {}
+  for (const { path, read } of own) files[path] = contentOf(await read(new AbortController().signal))
+  return lessonAt(place, files, name)
+}
+
+export const noLessonIn = ({ origin }: Upload): Error =>
+  new Error(
+    `${origin} has no lesson.md, so it is not a lesson. To make one from a project, import it into the playground first.`,
+  )

@@ -1,0 +1,111 @@
+import type { Inserted } from '../../../authoring/editing/edit-text.ts'
+import { WITHHELD } from '../../../authoring/editing/draft.ts'
+import { checkNamesOf } from '../../../authoring/editing/view.ts'
+import { actsIn, type Act } from '../../../authoring/recording/acts.ts'
+import { fitCheck, type FittedCheck } from '../../../authoring/recording/fit-check.ts'
+import { exercise, withExercise, withLinks, type Text } from '../../../authoring/recording/into-text.ts'
+import { markersOf } from '../../../authoring/recording/write-check.ts'
+import { textOf, type Files } from '../../../contract/files.ts'
+import type { Finding } from '../../../contract/swarm.ts'
+import { slug } from '../../../course/lesson/slug.ts'
+import { faultText, scopeText } from '../../../views/reducers/describe.ts'
+import { reveal } from './navigate.ts'
+import type { OpenDraft } from './open-draft.ts'
+import { onSolution } from './proof.ts'
+
+/** Turns what the author has done in the lab into parts of the lesson. Each function rejects with a message for them. */
+
+/** More than a lesson has by default, because official grading draws data that nobody has seen. */
+const TRIAL_SEEDS = [1, 2, 3, 4]
+
+async function textIn(draft: OpenDraft): Promise<Text> {
+  const { draft: files, settled, isSettled } = await draft.read()
+  if (!isSettled) throw new Error('Correct the frontmatter of lesson.md first: requests and faults are saved there.')
+  return {
+    ...settled,
+    source: textOf(files, 'lesson.md')!,
+    cursor: draft.state.getState().cursor,
+    faultName: ({ spec, scope }) =>
+      `${faultText(spec)} on ${scopeText(scope, spec.type)}`.replace(/^./, (first) => first.toUpperCase()),
+  }
+}
+
+function insert(draft: OpenDraft, { source, line }: Inserted, others: Files = {}): void {
+  draft.write({ ...others, 'lesson.md': source })
+  reveal(draft, 'lesson.md', line)
+}
+
+export async function addLinks(draft: OpenDraft, acts: readonly Act[]): Promise<void> {
+  const inserted = withLinks(await textIn(draft), acts)
+  if (inserted === null)
+    throw new Error('A link sends a request, injects a fault or runs kubectl. Choose one of those.')
+  insert(draft, inserted)
+}
+
+export const addExercise = async (draft: OpenDraft, acts: readonly Act[], title: string): Promise<void> =>
+  insert(draft, withExercise(await textIn(draft), acts, title))
+
+/** Returns a name that no check and no file of checks has, without `test_`. */
+function freeCheckName(files: Files, wanted: string): string {
+  const base = slug(wanted).split('-').slice(0, 7).join('_') || 'recorded'
+  const isTaken = (name: string): boolean =>
+    checkNamesOf(files).includes(`test_${name}`) ||
+    ['checks', WITHHELD].some((folder) => `${folder}/test_${name}.py` in files)
+  let name = base
+  for (let number = 2; isTaken(name); number++) name = `${base}_${number}`
+  return name
+}
+
+export interface NewCheck {
+  title: string
+  hint: string
+  isWithheld: boolean
+}
+
+/** Tries the check on the solution, and adds it. Adds nothing, and never settles, once `signal` is aborted. */
+export async function addCheck(
+  draft: OpenDraft,
+  acts: readonly Act[],
+  { isWithheld, ...about }: NewCheck,
+  signal: AbortSignal,
+): Promise<FittedCheck> {
+  if (!acts.some((act) => act.type === 'http'))
+    throw new Error('A check looks at responses. Choose at least one request.')
+  if (acts.some((act) => act.type === 'http' && act.outcomes.length < act.times))
+    throw new Error('A request is still waiting for its response. Let the lab go on, and try again.')
+  const reading = await draft.read()
+  const host = await draft.prover.hostFor(reading, signal)
+  const name = freeCheckName(reading.draft, about.title)
+  const fitted = await fitCheck(acts, { ...about, name }, async (text) => {
+    const added = { [`checks/test_${name}.py`]: text }
+    return (await onSolution(host, reading.loaded, added, { seeds: TRIAL_SEEDS })).ok
+  })
+  signal.throwIfAborted()
+  const path = `${isWithheld ? WITHHELD : 'checks'}/test_${name}.py`
+  draft.write({ [path]: fitted.text })
+  reveal(draft, path)
+  return fitted
+}
+
+/** [AU8] Adds an exercise that shows a finding, and if it has a check, that check and a step that asks for the repair. */
+export async function addFinding(draft: OpenDraft, finding: Finding): Promise<void> {
+  await (await draft.breaks!()).getState().open(finding.cause)
+  // The search also sends requests to see whether all is well again.
+  const acts = actsIn(draft.run.getState().events).filter(
+    (act) => act.type !== 'http' || act.request.id === finding.request || /^request-/.test(act.request.id),
+  )
+  const text = await textIn(draft)
+  const title = finding.title.replace(/\.$/, '')
+  if (finding.check === undefined) return insert(draft, withExercise(text, acts, title))
+  const name = freeCheckName(draft.files.getState().files, finding.check.name)
+  const hint = finding.advice ?? finding.story
+  const check = finding.check.text
+    .replace('from faultline.lab', () => 'import pytest\nfrom faultline.lab')
+    .replace(/^def test_\w+/m, () => `${markersOf(hint)}def test_${name}`)
+  const repair = exercise(
+    `Repair it: ${title}`,
+    [`check test_${name} passes`],
+    'Change the code so that this no longer happens.',
+  )
+  insert(draft, withExercise(text, acts, title, [repair]), { [`checks/test_${name}.py`]: check })
+}

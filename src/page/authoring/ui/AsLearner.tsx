@@ -1,0 +1,74 @@
+import { createContext, useCallback, useContext, useMemo, type ReactNode } from 'react'
+import type { LessonFolder } from '../../../contract/lesson-folder.ts'
+import { asShared } from '../../../authoring/sharing/for-learners.ts'
+import { readUntrusted } from '../../../course/lesson/untrusted/read-folder.ts'
+import { AppStoresProvider } from '../../stores/index.ts'
+import { SchoolSlotsContext } from '../../ui/common/school-slots.ts'
+import { LessonHeader } from '../../ui/lab-page/LessonHeader.tsx'
+import LessonPage from '../../ui/pages/LessonPage.tsx'
+import { Opened } from '../../ui/pages/Opened.tsx'
+import { apartFromCourse, openAsLearner } from '../stores/open-as-learner.ts'
+import { useAuthoring } from './context.ts'
+import styles from '../../ui/share/Share.module.css'
+
+interface AsLearnerProps {
+  /** Must be the same function on every render. */
+  folder(): Promise<LessonFolder>
+  /** Set for the author's own draft, which may be a milestone, and starts afresh each time. */
+  draftId?: string
+  /** What the banner above the lesson says and offers. */
+  about: ReactNode
+  actions: ReactNode
+  failed(error: Error): ReactNode
+}
+
+const Banner = createContext<ReactNode>(null)
+const NO_SLOTS = {}
+
+function Page() {
+  const banner = useContext(Banner)
+  return (
+    <LessonPage
+      header={
+        <>
+          <LessonHeader />
+          {banner}
+        </>
+      }
+    />
+  )
+}
+const page = async () => ({ default: Page })
+
+/** Shows a lesson from outside the course in the learners' own page, under a banner that stays. */
+export function AsLearner({ folder, draftId, about, actions, failed }: AsLearnerProps) {
+  const authoring = useAuthoring()
+  const app = useMemo(() => apartFromCourse(authoring), [authoring])
+  const open = useCallback(async () => {
+    const isOwn = draftId !== undefined
+    const [given, library] = await Promise.all([
+      folder(),
+      authoring.library(isOwn ? await authoring.read(draftId) : {}),
+    ])
+    const around = isOwn
+      ? { ...library.around('Your draft'), filesOf: library.filesOf }
+      : library.around('Shared lesson')
+    const loaded = asShared(await readUntrusted(given, around))
+    return openAsLearner(loaded, authoring, { app, files: given.files, isKept: !isOwn })
+  }, [folder, draftId, authoring, app])
+  const banner = (
+    <section className={`${styles.banner} ${styles.degraded}`} aria-label="About this lesson">
+      <p className={styles.words}>{about}</p>
+      <div className={styles.actions}>{actions}</div>
+    </section>
+  )
+  return (
+    <AppStoresProvider stores={app}>
+      <SchoolSlotsContext value={NO_SLOTS}>
+        <Banner value={banner}>
+          <Opened title="Lesson" open={open} page={page} failed={failed} />
+        </Banner>
+      </SchoolSlotsContext>
+    </AppStoresProvider>
+  )
+}

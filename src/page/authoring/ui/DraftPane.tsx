@@ -1,0 +1,78 @@
+import { Clapperboard, Image } from 'lucide-react'
+import { Suspense, useState, type MouseEvent } from 'react'
+import { canEdit, useWorkspace } from '../../stores/index.ts'
+import { ProjectChecks } from '../../ui/breaks/ProjectChecks.tsx'
+import { useIsPhone } from '../../ui/common/use-media-query.ts'
+import { Button, Tabs, toast } from '../../ui/design/index.ts'
+import { followProseLink } from '../../ui/lesson/prose-links.ts'
+import { LazyPackageNotices } from '../../ui/packages/LazyPackageNotices.tsx'
+import { PackagesSection } from '../../ui/packages/PackagesSection.tsx'
+import { AddSection } from '../../ui/playground/add/AddSection.tsx'
+import { addPicture, PICTURE_TYPES } from '../stores/pictures.ts'
+import { useDraft } from './context.ts'
+import { FilePicker } from './FilePicker.tsx'
+import { Mutations } from './Mutations.tsx'
+import { Preview } from './Preview.tsx'
+import { ProofTable } from './ProofTable.tsx'
+import { RecordDialog } from './RecordDialog.tsx'
+import prose from '../../ui/lesson/Prose.module.css'
+import pane from '../../ui/workbench/Pane.module.css'
+import styles from './Editor.module.css'
+
+/** The pane beside a draft's files: its preview or the tools, and below them the table of `faultline check`. */
+export function DraftPane() {
+  const draft = useDraft()
+  const isPhone = useIsPhone()
+  const isEditable = useWorkspace(({ hold }) => canEdit(hold))
+  const [tab, setTab] = useState('preview')
+  const [isRecording, setRecording] = useState(false)
+  const onClick = (event: MouseEvent<HTMLElement>) => {
+    const link = event.target instanceof Element ? event.target.closest('a') : null
+    // Predictions work only for a learner.
+    if (link !== null && (link.matches('[data-predict]') || followProseLink(link, draft))) event.preventDefault()
+  }
+  const tools = (
+    <article className={prose.prose} onClick={onClick} aria-label="Tools">
+      <Mutations />
+      <Suspense>
+        <ProjectChecks />
+      </Suspense>
+      <AddSection />
+      <PackagesSection />
+    </article>
+  )
+  return (
+    <div className={pane.pane}>
+      {isPhone && <LazyPackageNotices />}
+      <Tabs
+        label="Beside the files"
+        className={styles.tabs!}
+        selected={tab}
+        onSelect={setTab}
+        items={[
+          { id: 'preview', title: 'Lesson', content: <Preview onClick={onClick} />, keepsState: true },
+          { id: 'tools', title: 'Tools', content: tools },
+        ]}
+        tools={
+          <div className={styles.adding}>
+            <Button size="sm" icon={<Clapperboard />} isDisabled={!isEditable} onPress={() => setRecording(true)}>
+              Add from the lab
+            </Button>
+            <FilePicker
+              size="sm"
+              variant="quiet"
+              icon={<Image />}
+              accept={PICTURE_TYPES.join()}
+              isDisabled={!isEditable}
+              onPick={([file]) => void addPicture(draft, file!).then(toast)}
+            >
+              Picture
+            </FilePicker>
+          </div>
+        }
+      />
+      <ProofTable onMutate={() => setTab('tools')} />
+      {isRecording && <RecordDialog onClose={() => setRecording(false)} />}
+    </div>
+  )
+}

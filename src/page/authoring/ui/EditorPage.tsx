@@ -1,0 +1,38 @@
+import { useEffect } from 'react'
+import { toast } from '../../ui/design/index.ts'
+import { Notices } from '../../ui/lab-page/notices/Notices.tsx'
+import { PARTS } from '../../ui/lab-page/parts.ts'
+import LessonPage from '../../ui/pages/LessonPage.tsx'
+import type { WorkbenchParts } from '../../ui/workbench/parts.ts'
+import { useAuthoring, useDraft, useDraftState } from './context.ts'
+import { DraftPane } from './DraftPane.tsx'
+import { EditorHeader } from './EditorHeader.tsx'
+import { FocusBar } from './FocusBar.tsx'
+
+const parts: WorkbenchParts = {
+  ...PARTS,
+  Text: DraftPane,
+  Notices: () => (
+    <>
+      <FocusBar />
+      <Notices />
+    </>
+  ),
+}
+
+/** The learners' workbench, with the preview and the table of `faultline check` in place of the lesson's text. */
+export function EditorPage() {
+  const draft = useDraft()
+  const { cards } = useAuthoring().app
+  // The panels offer the saved requests and faults, so they are drawn again when the frontmatter changes.
+  useDraftState(({ reading }) => JSON.stringify(reading.settled))
+  useEffect(() => {
+    const helping = import('./help-editor.ts').then(
+      ({ helpEditor }) => helpEditor(draft, cards, toast),
+      // The editor itself says that it did not load.
+      () => () => {},
+    )
+    return () => void helping.then((stop) => stop())
+  }, [draft, cards])
+  return <LessonPage header={<EditorHeader />} parts={parts} />
+}

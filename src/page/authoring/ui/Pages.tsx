@@ -1,0 +1,35 @@
+import { lazy, Suspense } from 'react'
+import { Route, Switch } from 'wouter'
+import { NotFound } from '../../ui/pages/NotFound.tsx'
+import type { Authoring } from '../stores/authoring.ts'
+import { AuthoringContext } from './context.ts'
+
+/** Whoever only takes a shared lesson loads none of the editor. */
+const Home = lazy(() => import('./Home.tsx'))
+const DraftLoader = lazy(() => import('./DraftLoader.tsx'))
+const FromSchool = lazy(() => import('./FromSchool.tsx'))
+const Rehearsal = lazy(() => import('./Rehearsal.tsx'))
+const SharedLesson = lazy(() => import('./SharedLesson.tsx'))
+
+export function Pages({ authoring }: { authoring: Authoring }) {
+  return (
+    <AuthoringContext value={authoring}>
+      <Suspense>
+        <Switch>
+          <Route path="/write">
+            <Home />
+          </Route>
+          <Route path="/write/school/:classId/:part/:name">
+            {({ classId, part, name }) => <FromSchool classId={classId} lesson={`${part}/${name}`} />}
+          </Route>
+          <Route path="/write/:id">{({ id }) => <DraftLoader key={id} id={id} />}</Route>
+          <Route path="/write/:id/try">{({ id }) => <Rehearsal key={id} id={id} />}</Route>
+          <Route path="/shared/*?">{(params) => <SharedLesson key={params['*']} link={params['*']} />}</Route>
+          <Route>
+            <NotFound />
+          </Route>
+        </Switch>
+      </Suspense>
+    </AuthoringContext>
+  )
+}

@@ -1,0 +1,72 @@
+import { editorReady } from './page.ts'
+import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
+import { review } from './school-review.ts'
+import { expect, test, type Page } from './test.ts'
+import { button, change, solve, TITLE, works, writeLesson } from './write-lesson.ts'
+
+test.describe.configure({ timeout: 1_200_000 })
+const PROOF = { timeout: 240_000 }
+
+let school: RunningSchool
+test.beforeAll(async () => {
+  test.setTimeout(600_000)
+  school = await startSchool(['01-rest-apis/01-first-endpoint'])
+})
+test.afterAll(() => school.stop())
+
+async function publish(page: Page, edition: number): Promise<void> {
+  const dialog = page.getByRole('dialog', { name: 'Publish' })
+  await button(page, 'Publish').click()
+  await button(dialog, 'Prove it in the school').click()
+  await button(dialog, 'Publish to the class').waitFor(PROOF)
+  await review(page, `publish-${edition}`)
+  await button(dialog, 'Publish to the class').click()
+  await expect(dialog).toContainText(`Edition ${edition} is published`)
+}
+
+test('[AU4] [SC101] a new instructor writes a lesson, publishes it, corrects a check and regrades', async ({
+  browser,
+}) => {
+  const [instructor, learner] = [await newDevice(browser), await newDevice(browser)]
+  await join(instructor, school.ownerLink, 'The Instructor')
+  const { id } = await asUser<{ id: string }>(instructor, 'POST', '/api/classes', { name: 'Spring' })
+  const { link } = await asUser<{ link: string }>(instructor, 'POST', `/api/classes/${id}/invitations`, {
+    role: 'learner',
+  })
+  await join(learner, link, 'A Learner')
+  await instructor.goto(`${school.origin}/#/`)
+  await instructor.reload()
+  await writeLesson(instructor)
+  await publish(instructor, 1)
+  await instructor.goto(`${school.origin}/#/school/teach/${id}/lessons`)
+
+  await test.step('a learner responds with 502, which the check does not accept', async () => {
+    await learner.goto(`${school.origin}/#/`)
+    await learner.reload()
+    await learner.getByRole('link', { name: new RegExp(TITLE) }).click()
+    await editorReady(learner)
+    await change(learner, 'api/main.py', (text) => solve(text).replace('503', '502'))
+    await button(learner, 'Hand in').click()
+    await button(learner, 'Hand in my files').click()
+    await expect(learner.getByRole('dialog')).toContainText('0 of 4', PROOF)
+    await learner.goto(`${school.origin}/#/`)
+  })
+
+  await test.step('the instructor corrects the check, and regrades', async () => {
+    await button(instructor, `Correct ${TITLE}`).click()
+    await editorReady(instructor)
+    await change(instructor, 'checks/test_a_refused_item_is_not_listed.py', (text) =>
+      text.replace('== 503', 'in (502, 503)'),
+    )
+    await works(instructor)
+    await publish(instructor, 2)
+    await button(instructor, 'Start a regrade').click()
+    await button(instructor, 'Apply the regrade').click(PROOF)
+    await expect(instructor.getByRole('dialog')).toContainText('The regrade was applied.')
+    await instructor.goto(`${school.origin}/#/write`)
+    await expect(instructor.getByRole('link', { name: new RegExp(`^${TITLE}`) })).toHaveCount(1)
+  })
+
+  await learner.reload()
+  await expect(learner.getByRole('listitem').filter({ hasText: TITLE })).toContainText('4 of 4')
+})
