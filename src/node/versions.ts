@@ -49,7 +49,7 @@ let known: string | undefined
 /** A digest of everything in Faultline that can change a grade. */
 export const sourceDigest = (): string => (known ??= manifest().sourceDigest ?? digestOfSources(gradingSources()))
 
-/** [Z9] Such as "0.1.0+3fa9c1d2". It is the same from the sources, from their bundle and in the installed package. */
+/** [Z9] Such as "1.0.0+3fa9c1d2". It is the same from the sources, from their bundle and in the installed package. */
 export const faultlineVersion = async (): Promise<string> => `${manifest().version}+${sourceDigest()}`
 
 /** [G25] Changes with everything in Faultline that can change a result of `faultline check`. */
