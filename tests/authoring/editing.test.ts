@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { afterReport, withoutGoneChecks } from '../../src/authoring/editing/bookkeeping.ts'
+import { afterReport, uncollectedChecks, withoutGoneChecks } from '../../src/authoring/editing/bookkeeping.ts'
 import { draftOf, folderOf } from '../../src/authoring/editing/draft.ts'
-import { withBlock, withEntry, withInline, withPoints } from '../../src/authoring/editing/edit-text.ts'
+import { bodyStartOf, withBlock, withEntry, withInline, withPoints } from '../../src/authoring/editing/edit-text.ts'
 import { copyDraft, exampleDraft, projectDraft } from '../../src/authoring/editing/new-drafts.ts'
 import { suggestionsAfter, type Names } from '../../src/authoring/editing/suggestions.ts'
 import { viewOf, writtenBack, type Focus } from '../../src/authoring/editing/view.ts'
@@ -53,15 +53,18 @@ describe('[AU4] a draft', () => {
 })
 
 describe('[AU5] a view', () => {
-  it('puts an edit into its own layer, and drops a file that is the same as below', () => {
+  it('puts an edit into its own layer, and drops a file that is the same as the template’s', () => {
     const compose = ground.start['compose.yaml']!
     expect(
       writtenBack(EXAMPLE, STARTER!, ground, { 'compose.yaml': 'a', 'checks/test_b.py': 'b', 'lesson/world.ts': 'c' }),
     ).toEqual({ 'start/compose.yaml': 'a', 'checks/test_b.py': 'b', 'world.ts': 'c' })
     expect(writtenBack(EXAMPLE, STARTER!, ground, { 'compose.yaml': compose })).toEqual({ 'start/compose.yaml': null })
-    expect(writtenBack(EXAMPLE, SOLUTION!, ground, { [MAIN]: shown(EXAMPLE, STARTER!) })).toEqual({
-      [`solution/${MAIN}`]: null,
-    })
+  })
+
+  it('keeps the solution when the starter is the same for a while', () => {
+    const both = edited(edited(EXAMPLE, STARTER!, { [MAIN]: 'solved' }), SOLUTION!, { [MAIN]: 'solved' })
+    expect(shown(edited(both, STARTER!, { [MAIN]: 'stripped' }), SOLUTION!)).toBe('solved')
+    expect(shown(edited(both, SOLUTION!, { [MAIN]: null }), SOLUTION!)).toBe('solved')
   })
 
   it('makes a wrong solution with the first edit, as a diff, and forgets it without one', async () => {
@@ -111,6 +114,11 @@ describe('[AU6] bookkeeping', () => {
     expect((await read(applyEdits(EXAMPLE, edits))).lesson.points).toBe(7)
   })
 
+  it('does not let a check vanish with the name of its file', () => {
+    const draft = { ...EXAMPLE, 'checks/outage.py': '\ndef test_a(lab): ...', 'checks/shop.py': 'def order(lab): ...' }
+    expect(uncollectedChecks(draft)).toMatchObject([{ file: 'checks/outage.py', line: 2 }])
+  })
+
   it('forgets a renamed check and a changed hint, but only in a wrong solution that it keeps', async () => {
     const renamed = { ...EXAMPLE, 'checks/test_hello.py': 'def test_greets(lab):\n    pass\n' }
     expect(withoutGoneChecks(renamed, await read(renamed))).toEqual({
@@ -147,13 +155,16 @@ describe('edits of the text', () => {
     ['a\n\nb', '```\n\nNEW\n\npoints'],
     ['title', '\n\npoints: 2\n\nNEW\n'],
   ])('put a block after the one with the cursor at %j', (at, expected) => {
-    const { source, line } = withBlock(TEXT, 'NEW', TEXT.indexOf(at) + 1)
+    const { source, line } = withBlock(TEXT, 'NEW', TEXT.indexOf(at) + 1 - bodyStartOf(TEXT))
     expect(source).toContain(expected)
     expect(source.split('\n')[line - 1]).toBe('NEW')
   })
 
   it('put words at the cursor', () => {
-    expect(withInline(TEXT, 'NEW', TEXT.indexOf('One') + 3).source).toContain('\nOne NEW\n')
+    const after = (words: string) => TEXT.indexOf(words) + words.length - bodyStartOf(TEXT)
+    const grown = withEntry(TEXT, 'requests', { name: 'B' })
+    expect(withInline(grown, 'NEW', after('One')).source).toContain('\nOne NEW\n')
+    expect(withInline(grown, 'NEW', after('::: t')).source).toContain(':::\n\nNEW\n')
   })
 })
 

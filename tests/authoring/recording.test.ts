@@ -13,7 +13,7 @@ import { SECOND } from '../../src/lib/time.ts'
 import { read } from './drafts.ts'
 
 const ORDERS = 'http://orders:8001'
-const ABOUT = { name: 'it', title: 'It works', hint: 'Try again.' }
+const ABOUT = { name: 'it', title: 'It works', hint: 'Try again.', limitsTime: true }
 
 function sent(method: string, path: string, json: unknown, status: number, body: unknown, at = 0, elapsed = 0): Act {
   const headers: [string, string][] = json ? [['content-type', 'application/json']] : []
@@ -90,7 +90,7 @@ describe('[AU8] in the text', async () => {
 describe('[AU9] a check', () => {
   it('reads like one that a person wrote', () => {
     expect(
-      writeCheck(ACTS, ABOUT, { pauses: false, fields: true, drawn: drawablesIn(ACTS).slice(0, 1) })
+      writeCheck(ACTS, ABOUT, { pauses: false, fields: true, setUp: [], drawn: drawablesIn(ACTS).slice(0, 1) })
         .split('\n\n\n')
         .at(-1),
     ).toBe(
@@ -123,11 +123,26 @@ def test_it(lab: Lab, draw):
   it('draws only what the solution accepts, and waits only if it must', async () => {
     const fitted = await fitCheck(
       ACTS,
+      [],
       ABOUT,
       async (text) => text.includes('lab.sleep(30)') && !/draw\.(integer|id)/.test(text),
     )
     expect(fitted).toMatchObject({ passes: true, pauses: true, fields: true, drawn: [{ key: 'customer' }] })
-    expect(await fitCheck(ACTS, ABOUT, async () => false)).toMatchObject({ passes: false, pauses: false, drawn: [] })
+    expect(await fitCheck(ACTS, [], ABOUT, async () => false)).toMatchObject({
+      passes: false,
+      pauses: false,
+      drawn: [],
+    })
+  })
+
+  it('repeats the earlier steps that it depends on, and limits no time unasked', async () => {
+    const put = sent('PUT', '/stock/teapot', { count: 1 }, 200, { sku: 'teapot' })
+    const get = { ...sent('GET', '/stock/teapot', null, 200, { sku: 'teapot' }, 0, SECOND), seq: 1 }
+    const { text } = await fitCheck([get], [put], { ...ABOUT, limitsTime: false }, async (tried) =>
+      tried.includes('lab.put'),
+    )
+    expect(text).toMatch(/sku = draw.word\(\)\s+response = lab.put\(f".*\{sku\}.*\s+response = lab.get\(f".*\{sku\}/)
+    expect(text).not.toContain('elapsed')
   })
 
   it('is valid Python, whatever was typed or returned', () => {
@@ -140,7 +155,7 @@ def test_it(lab: Lab, draw):
         return writeCheck(
           acts,
           { ...ABOUT, title, hint: title },
-          { pauses: true, fields: true, drawn: drawablesIn(acts) },
+          { pauses: true, fields: true, setUp: [], drawn: drawablesIn(acts) },
         )
       })
     const program = 'import json, sys\nfor text in json.load(sys.stdin.buffer): compile(text, text, "exec")'

@@ -5,7 +5,7 @@ import { unzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { draftOf, folderOf } from '../../src/authoring/editing/draft.ts'
 import { exampleDraft } from '../../src/authoring/editing/new-drafts.ts'
-import { asShared, forLearners } from '../../src/authoring/sharing/for-learners.ts'
+import { asShared, forLearners, withSolutionToWrite } from '../../src/authoring/sharing/for-learners.ts'
 import { readLessonLink, SHARED_PATH, writeLessonLink } from '../../src/authoring/sharing/link.ts'
 import { courseAround, lessonAt, lessonsAmong } from '../../src/authoring/sharing/on-disk.ts'
 import { LIBRARY_FILE } from '../../src/contract/authoring-library.ts'
@@ -69,6 +69,13 @@ describe('[AU11] a shared lesson', () => {
       problems: [],
       lesson: { hidesSolution: true },
     })
+  })
+
+  it('gives whoever edits a copy the starter as a solution to begin with', () => {
+    expect(withSolutionToWrite(linked(false)).files['solution/orders/main.py']).toBe(
+      EXAMPLE.files['start/orders/main.py'],
+    )
+    expect(withSolutionToWrite(linked(true))).toEqual(linked(true))
   })
 
   it('has the solution if its author wants that', async () => {

@@ -139,6 +139,7 @@ test('[AU4] [AU5] [AU7] the text has completion, problems and pictures; a draft 
   await expect(code(page)).not.toContainText('/hello')
   await shot(page, 'try')
   await button(page, 'Back to the editor').click()
+  await expect(button(page, 'Solution').first()).toHaveAttribute('aria-pressed', 'true')
   await button(page, 'History of this draft').click()
   await button(page, 'Restore this version').waitFor()
   await shot(page, 'history')

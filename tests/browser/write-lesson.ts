@@ -103,7 +103,7 @@ export async function writeLesson(page: Page): Promise<void> {
     await cutOffInventory(page)
     await send(page, 'Create an item', 500)
     await record(page, 'An exercise', { Title: 'See it fail' })
-    await expect(preview(page).getByRole('note')).toContainText(/See it fail.*Inject the fault.*It gets 500/s)
+    await expect(preview(page).getByRole('note')).toContainText(/See it fail.*Inject the fault.*expect status 500/s)
   })
   await test.step('write the solution, and record a check on it', async () => {
     await show(page, 'Solution')

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { afterEach, describe, expect, it } from 'vitest'
 import { siteCourse } from '../../src/publish/site/course.ts'
 import { pageFiles } from '../../src/publish/site/page.ts'
@@ -40,7 +41,9 @@ describe('a course as a site has it', () => {
     const { look, inPage, files, problems } = await siteCourse(dir)
     expect(problems).toEqual([])
     const own = pageFiles((name) => PAGE[name]!, { look, inPage, added: [...files.keys()] })
-    const all = [...files, ...own].map(([name, content]) => `${name}\n${String(content)}`).join('\n')
+    const textOf = (name: string, content: string | Uint8Array) =>
+      String(name.endsWith('.gz') ? gunzipSync(content) : content)
+    const all = [...files, ...own].map(([name, content]) => `${name}\n${textOf(name, content)}`).join('\n')
     expect(all).not.toContain('SECRET_OF_THE_AUTHOR')
 
     const index = own.get('index.html')!
@@ -58,7 +61,8 @@ describe('a course as a site has it', () => {
       entry: string
       files: string[]
     }
-    expect(stored.files).toEqual(['index.html', ...files.keys()])
+    // Only authors need the library, so it is not stored ahead of time.
+    expect(stored.files).toEqual(['index.html', ...files.keys()].filter((name) => name !== 'authoring/library.json.gz'))
     expect(index).toContain(stored.entry)
   })
 

@@ -17,6 +17,7 @@ async function load(
   plugin.configResolved({ command })
   const warnings: string[] = []
   const context = {
+    emitFile() {},
     warn: (text: string) => {
       warnings.push(text)
     },

@@ -1,15 +1,17 @@
-import { textOf, type FileEdits, type Files } from '../../contract/files.ts'
+import { textOf, textsOf, type FileEdits, type Files } from '../../contract/files.ts'
+import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import { failing } from '../results.ts'
 import { TO_FILL_IN } from '../fix-mutant.ts'
 import type { VariantReport } from '../variant-report.ts'
+import { WITHHELD } from './draft.ts'
 import { withPoints } from './edit-text.ts'
 import { followingYaml, followsResults, MUTANT_YAML } from './mutant-files.ts'
 import { checkNamesOf, firstCheckOf } from './view.ts'
 
 /**
- * [AU6] What the editor keeps up to date besides what `check --fix` writes. Each function returns the edits, and the
- * lesson is checked again after them.
+ * [AU6] What the editor keeps up to date besides what `check --fix` writes. The lesson is checked again after
+ * these edits.
  */
 
 const yamlOf = (name: string): string => `mutants/${name}/${MUTANT_YAML}`
@@ -33,4 +35,18 @@ export function afterReport(draft: Files, { lesson, mutants }: LoadedLesson, rep
   const shown = failing(results).map((result) => result.hint)
   const isGone = hint && hint !== TO_FILL_IN && shown.length > 0 && !shown.some((one) => one.includes(hint))
   return isGone ? { [yamlOf(name)]: followingYaml(firstCheckOf(draft)) } : {}
+}
+
+/** Finds checks that pytest will not run. Without this, keeping the points up to date would hide that they are gone. */
+export function uncollectedChecks(draft: Files): SourceProblem[] {
+  const files = Object.entries(textsOf(draft)).filter(([path]) =>
+    new RegExp(`^(checks|${WITHHELD})/.*\\.py$`).test(path),
+  )
+  return files.flatMap(([file, text]) => {
+    const [module, at] = [file.slice(file.lastIndexOf('/') + 1, -3), text.search(/^(async\s+)?def\s+test_/m)]
+    const isImported = files.some(([, other]) => other.includes(`from ${module} import`))
+    if (at < 0 || /^test_|_test$/.test(module) || isImported) return []
+    const [line, help] = [text.slice(0, at).split('\n').length, `Rename it to test_${module}.py.`]
+    return { file, line, key: '', message: 'pytest runs no check of a file with this name', help }
+  })
 }

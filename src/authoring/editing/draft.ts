@@ -13,7 +13,7 @@ export const WITHHELD = 'withheld-checks'
 export const NOTE = '.draft.json'
 
 const noteSchema = z.object({
-  /** Until the lesson has left the page, its address follows its title. */
+  /** Until the folder is named or published, its name follows the lesson's title. */
   id: z.optional(z.string().check(z.regex(LESSON_ID))),
   published: z.optional(publishedSchema),
 })

@@ -52,14 +52,17 @@ function inserted(source: string, at: number, before: string, text: string, afte
   return { source: head + inEndingsOf(source, text + after) + source.slice(at), line: head.split('\n').length }
 }
 
+/** `cursor` counts from the beginning of the text, so it is negative in the frontmatter. */
+const offsetOf = (source: string, cursor = -1): number | undefined =>
+  cursor > 0 ? Math.min(source.length, bodyStartOf(source) + cursor) : undefined
+
 /** Adds a block after the one that has the cursor, and never inside a container or a fence. Without a cursor, at the end. */
 export function withBlock(source: string, block: string, cursor?: number): Inserted {
-  const begin = bodyStartOf(source)
+  const [begin, wanted = Infinity] = [bodyStartOf(source), offsetOf(source, cursor)]
   let [at, depth, isFenced] = [begin, 0, false]
   for (const line of source.slice(begin).split('\n')) {
     const isBetween = line.trim() === '' && depth === 0 && !isFenced
-    if (isBetween && at > begin && at < source.length && cursor !== undefined && cursor > begin && at >= cursor)
-      return inserted(source, at, '\n', block, '\n')
+    if (isBetween && at > begin && at < source.length && at >= wanted) return inserted(source, at, '\n', block, '\n')
     if (/^\s*(```|~~~)/.test(line)) isFenced = !isFenced
     else if (!isFenced && /^\s*:{3,}/.test(line)) depth = Math.max(0, depth + (/^\s*:+\s*$/.test(line) ? -1 : 1))
     at += line.length + 1
@@ -67,8 +70,13 @@ export function withBlock(source: string, block: string, cursor?: number): Inser
   return inserted(source.trimEnd(), Infinity, '\n\n', block, '\n')
 }
 
-/** Adds words at the cursor, or else as a paragraph at the end. */
+/** A line whose meaning further words would change. */
+const STRUCTURAL = /^\s*(:{3}|```|~~~|#|(when|layout|was|fault|request):)/
+
+/** Adds words at the cursor, or else as a paragraph of their own. */
 export function withInline(source: string, words: string, cursor?: number): Inserted {
-  if (cursor === undefined || cursor <= bodyStartOf(source)) return withBlock(source, words)
-  return inserted(source, cursor, /\s/.test(source[cursor - 1]!) ? '' : ' ', words, '')
+  const at = offsetOf(source, cursor)
+  if (at === undefined || STRUCTURAL.test(source.slice(source.lastIndexOf('\n', at - 1) + 1).split('\n')[0]!))
+    return withBlock(source, words, cursor)
+  return inserted(source, at, /\s/.test(source[at - 1]!) ? '' : ' ', words, '')
 }

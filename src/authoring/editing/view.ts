@@ -11,6 +11,8 @@ import { MUTANT_YAML, mutantEdits, mutated } from './mutant-files.ts'
 /** The version of the services that the author edits and runs. */
 export type Focus = { kind: 'starter' | 'solution' } | { kind: 'mutant'; name: string }
 
+export const isSameFocus = (a: Focus | undefined, b: Focus): boolean => JSON.stringify(a) === JSON.stringify(b)
+
 /** What the folder's own files lie on: the template and earlier milestones. `model` lies over the starter. */
 export interface Ground {
   start: Files
@@ -74,7 +76,7 @@ export function viewOf(draft: Files, focus: Focus, ground: Ground): Files {
   return Object.fromEntries([...project, ...own])
 }
 
-/** [AU5] Turns edits of a view into edits of the draft. Each layer keeps only what differs from the one below. */
+/** [AU5] Turns edits of a view into edits of the draft. Each goes into the layer in view. */
 export function writtenBack(draft: Files, focus: Focus, ground: Ground, edits: FileEdits): FileEdits {
   const [written, ofProject]: [FileEdits, FileEdits] = [{}, {}]
   for (const [path, file] of Object.entries(edits)) {
@@ -88,10 +90,11 @@ export function writtenBack(draft: Files, focus: Focus, ground: Ground, edits: F
     const solved = asRead(projectOf(draft, { kind: 'solution' }, ground))
     return { ...mutantEdits(draft, focus.name, solved, asRead(wrong), firstCheckOf(draft)), ...written }
   }
-  const [layer, below] =
-    focus.kind === 'starter' ? ['start', ground.start] : ['solution', projectOf(draft, { kind: 'starter' }, ground)]
-  for (const [path, file] of Object.entries(ofProject))
-    written[`${layer}/${path}`] = isSame(file, below[path]) ? null : file
+  for (const [path, file] of Object.entries(ofProject)) {
+    // The solution keeps its copy even while the starter is the same: the author may be about to strip that.
+    if (focus.kind === 'solution') written[`solution/${path}`] = file
+    else written[`start/${path}`] = isSame(file, ground.start[path]) ? null : file
+  }
   return written
 }
 

@@ -1,6 +1,6 @@
 import { isRecord } from '../../lib/is-record.ts'
 import { quoted } from '../../lib/python-text.ts'
-import { jsonOf, type Act } from './acts.ts'
+import { jsonIn, jsonOf, type Act } from './acts.ts'
 
 /** A value of the author's that a check could draw instead. A number is recognised only under its `key`. */
 export interface Drawable {
@@ -20,7 +20,7 @@ function drawFor(value: unknown): string | undefined {
   return /^[a-z]{3,}$/.test(value) ? 'draw.word()' : undefined
 }
 
-/** [AU9] Returns the names, words, ids and counts that the acts' requests have in their JSON, and ids in their paths. */
+/** [AU9] Returns the names, words, ids and counts that the acts' requests have in their JSON, and of their paths the ids and whatever a response repeats. */
 export function drawablesIn(acts: readonly Act[]): Drawable[] {
   const found = new Map<string, Drawable>()
   const offer = (key: string, value: unknown): void => {
@@ -32,8 +32,12 @@ export function drawablesIn(acts: readonly Act[]): Drawable[] {
     const json = jsonOf(act.request)
     if (isRecord(json)) for (const [key, value] of Object.entries(json)) offer(key, value)
     const segments = act.request.url.split('?')[0]!.split('/').slice(3)
-    for (const [i, segment] of segments.entries())
-      if (/\d$/.test(segment)) offer(`${segments[i - 1]?.replace(/s$/, '') ?? 'the'}_id`, segment)
+    const returned = Object.entries(jsonIn(act.outcomes[0]?.body ?? '') ?? {})
+    for (const [i, segment] of segments.entries()) {
+      const [key] = returned.find(([, value]) => value === segment) ?? []
+      if (key !== undefined) offer(key, segment)
+      else if (/\d$/.test(segment)) offer(`${segments[i - 1]?.replace(/s$/, '') ?? 'the'}_id`, segment)
+    }
   }
   return [...found.values()]
 }

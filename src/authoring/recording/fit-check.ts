@@ -20,10 +20,12 @@ const FORMS = [
 
 /**
  * [AU9] Writes the strictest check that the solution passes, and draws each value that the solution turns out to accept
- * in any form. `passes` runs a check on the solution.
+ * in any form. A check starts from a fresh lab, so it may need the `earlier` acts that the author has left out. `passes`
+ * runs a check on the solution.
  */
 export async function fitCheck(
   acts: readonly Act[],
+  earlier: readonly Act[],
   about: CheckAbout,
   passes: (text: string) => Promise<boolean>,
 ): Promise<FittedCheck> {
@@ -33,15 +35,16 @@ export async function fitCheck(
     if (!failed.has(text) && !(await passes(text))) failed.add(text)
     return { ...fidelity, text, passes: !failed.has(text) }
   }
-  for (const form of FORMS) {
+  const forms = FORMS.flatMap((form) => [[], earlier].map((setUp) => ({ ...form, setUp })))
+  for (const form of forms) {
     let best = await attempt({ ...form, drawn: [] })
     if (!best.passes) continue
-    const drawables: Drawable[] = drawablesIn(acts).slice(0, MOST_DRAWN)
+    const drawables: Drawable[] = drawablesIn([...form.setUp, ...acts]).slice(0, MOST_DRAWN)
     for (const one of drawables) {
       const next = await attempt({ ...form, drawn: [...best.drawn, one] })
       if (next.passes) best = next
     }
     return best
   }
-  return attempt({ ...FORMS[0]!, drawn: [] })
+  return attempt({ ...forms[0]!, drawn: [] })
 }

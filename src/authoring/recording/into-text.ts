@@ -7,6 +7,7 @@ import { isJsonType, jsonOf, requestLine, type Act, type ActOf } from './acts.ts
 /** A lesson.md with the requests and faults that it has. */
 export interface Text extends Pick<Lesson, 'requests' | 'faults'> {
   source: string
+  /** Counted from the end of the frontmatter. */
   cursor?: number | undefined
   /** Describes a fault, as the lab's panels do. */
   faultName(fault: Omit<SavedFault, 'name'>): string
@@ -48,12 +49,6 @@ class Saved {
     this.#text = text
     this.#requests = [...text.requests]
     this.#faults = [...text.faults]
-  }
-
-  /** Where the cursor is after the frontmatter has grown. */
-  get cursor(): number | undefined {
-    const { cursor, source } = this.#text
-    return cursor === undefined ? undefined : cursor + this.source.length - source.length
   }
 
   request({ request, times }: ActOf<'http'>): string {
@@ -100,10 +95,10 @@ function stepsOf(acts: readonly Act[], saved: Saved): Step[] {
         const name = saved.request(act)
         const link = linkTo('request', name)
         const status = Math.max(0, ...act.outcomes.map((outcome) => outcome.status))
-        const gets = `gets ${status || 'no response'}`
+        const [gets, expected] = status ? [`gets ${status}`, `status ${status}`] : ['gets no response', 'no response']
         const during = [...active.values()].map((fault) => ` while fault ${slug(fault)} is active`).join('')
         if (act.outcomes.length === 0) return { link, sentence: `Send ${link}.` }
-        const sentence = `Send ${link}. ${act.times > 1 ? 'At least one' : 'It'} ${gets}.`
+        const sentence = `Send ${link}, and expect ${expected}${act.times > 1 ? ' at least once' : ''}.`
         return { link, sentence, when: `request ${slug(name)} ${gets}${during}` }
       }
       case 'arm': {
@@ -140,7 +135,7 @@ function stepsOf(acts: readonly Act[], saved: Saved): Step[] {
 export function withLinks(text: Text, acts: readonly Act[]): Inserted | null {
   const saved = new Saved(text)
   const links = new Set(stepsOf(acts, saved).flatMap(({ link }) => link ?? []))
-  return links.size === 0 ? null : withInline(saved.source, [...links].join(', '), saved.cursor)
+  return links.size === 0 ? null : withInline(saved.source, [...links].join(', '), text.cursor)
 }
 
 export const exercise = (title: string, when: readonly string[], body: string): string =>
@@ -152,5 +147,5 @@ export function withExercise(text: Text, acts: readonly Act[], title: string, af
   const steps = stepsOf(acts, saved)
   const body = steps.map(({ sentence }, i) => (steps.length > 1 ? `${i + 1}. ${sentence}` : sentence)).join('\n')
   const blocks = [exercise(title, [...new Set(steps.flatMap(({ when }) => when ?? []))], body), ...after]
-  return withBlock(saved.source, blocks.join('\n\n'), saved.cursor)
+  return withBlock(saved.source, blocks.join('\n\n'), text.cursor)
 }

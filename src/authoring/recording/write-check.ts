@@ -11,6 +11,8 @@ export interface CheckAbout {
   name: string
   title: string
   hint: string
+  /** A request that was held up must not take much longer than it did. */
+  limitsTime: boolean
 }
 
 /** How closely a check follows the recording. */
@@ -20,6 +22,8 @@ export interface Fidelity {
   /** It compares the fields of JSON responses, and not only those that repeat a drawn value. */
   fields: boolean
   drawn: readonly Drawable[]
+  /** Earlier acts that it repeats first, without judging their responses. */
+  setUp: readonly Act[]
 }
 
 const POINTS = 2
@@ -36,16 +40,21 @@ const isChosen = (key: string, value: unknown): boolean =>
   /(^|_)(id|token)$|Id$/.test(key) ||
   /\d{4}-\d\d-\d\d[T ]\d\d|[\da-f]{8}-[\da-f]{4}-|[\da-f]{16}/.test(JSON.stringify(value))
 
-/** A call that took longer than this during a fault was held up by it, so its time is part of what the author shows. */
-const HELD_UP = 0.2 * SECOND
+/** Computing takes no virtual time, so such a response has waited for something. */
+export const isHeldUp = (act: Act): boolean =>
+  act.type === 'http' &&
+  act.times === 1 &&
+  act.outcomes.some(({ status, elapsed }) => status > 0 && elapsed > 0.2 * SECOND)
 
 /** The markers that make a test function a check of a lesson. */
 export const markersOf = (hint: string): string =>
   `@pytest.mark.points(${POINTS})\n@pytest.mark.hint(${quoted(hint)})\n`
 
 /** [AU9] Writes a pytest check that repeats the acts, and expects the responses that they got. */
-export function writeCheck(acts: readonly Act[], { name, title, hint }: CheckAbout, fidelity: Fidelity): string {
-  const { lines, comparesFields } = new Script(acts, fidelity)
+export function writeCheck(acts: readonly Act[], about: CheckAbout, fidelity: Fidelity): string {
+  const { name, title, hint, limitsTime } = about
+  const all = [...fidelity.setUp, ...acts].sort((a, b) => a.seq - b.seq)
+  const { lines, comparesFields } = new Script(all, { ...fidelity, limitsTime })
   const body = [`""${quoted(title)}""`, ...lines].map((line) => (line === '' ? '\n' : `    ${line}\n`)).join('')
   const test = `${markersOf(hint)}def test_${name}(lab: Lab${fidelity.drawn.length > 0 ? ', draw' : ''}):\n${body}`
   return ['import pytest\nfrom faultline.lab import Lab\n', ...(comparesFields ? [FIELDS] : []), test].join('\n\n')
@@ -55,12 +64,12 @@ class Script {
   readonly lines: string[] = []
   comparesFields = false
   readonly #acts: readonly Act[]
-  readonly #fidelity: Fidelity
+  readonly #fidelity: Fidelity & Pick<CheckAbout, 'limitsTime'>
   readonly #variables = new Variables()
   /** The active faults by their ids: the variable of each, if the check clears it. */
   readonly #faults = new Map<string, string | undefined>()
 
-  constructor(acts: readonly Act[], fidelity: Fidelity) {
+  constructor(acts: readonly Act[], fidelity: Fidelity & Pick<CheckAbout, 'limitsTime'>) {
     this.#acts = acts
     this.#fidelity = fidelity
     for (const { key, value, draw } of fidelity.drawn) this.lines.push(`${this.#variables.bind(key, value)} = ${draw}`)
@@ -125,6 +134,8 @@ class Script {
       ...(pairs.length > 0 ? [`headers={${pairs.join(', ')}}`] : []),
     ].join(', ')
     const [what, method] = [variables.inText(requestLine(request)), quoted(request.method)]
+    if (times > 1 && this.#fidelity.setUp.includes(act))
+      return this.#add(`lab.burst(${given}, method=${method}, times=${times})`)
     if (times > 1) {
       const counts = [...Map.groupBy(outcomes, ({ status }) => status)].sort(([a], [b]) => a - b)
       this.#add(`responses = lab.burst(${given}, method=${method}, times=${times})`)
@@ -136,8 +147,13 @@ class Script {
       /^(POST|PUT|PATCH|DELETE)$/.test(request.method) || (request.method === 'GET' && request.body === '')
     this.#add(`response = lab.${hasMethod ? `${request.method.toLowerCase()}(` : `request(${method}, `}${given})`)
     const { status, body, elapsed } = outcomes[0]!
-    this.#assert(`response.status == ${status}`, `${what} got {response.summary}, expected ${status || 'no response'}`)
-    if (this.#faults.size > 0 && elapsed > HELD_UP && status > 0) {
+    const isJudged = !this.#fidelity.setUp.includes(act)
+    if (isJudged)
+      this.#assert(
+        `response.status == ${status}`,
+        `${what} got {response.summary}, expected ${status || 'no response'}`,
+      )
+    if (this.#fidelity.limitsTime && isJudged && isHeldUp(act)) {
       const most = Math.ceil(2 * (elapsed / SECOND + 0.1)) / 2
       this.#assert(`response.elapsed <= ${most}`, `${what} took {response.elapsed:.2f} s, expected at most ${most} s`)
     }
@@ -148,9 +164,10 @@ class Script {
 
   #compare(act: ActOf<'http'>, response: object, what: string): void {
     const variables = this.#variables
+    const isJudged = !this.#fidelity.setUp.includes(act)
     const message = `${what} returned {response.text}, expected {expected}`
     if (!isRecord(response)) {
-      if (!this.#fidelity.fields || isChosen('', response)) return
+      if (!isJudged || !this.#fidelity.fields || isChosen('', response)) return
       this.#add(`expected = ${variables.python(response)}`)
       return this.#assert('response.json() == expected', message)
     }
@@ -159,7 +176,7 @@ class Script {
       variables.nameOf(value, key) !== undefined ||
       (this.#fidelity.fields && (!isChosen(key, value) || mentions(act, value)))
     const compared = entries.filter(isKnown)
-    if (compared.length > 0) {
+    if (isJudged && compared.length > 0) {
       this.comparesFields = true
       this.#add(`expected = ${variables.python(Object.fromEntries(compared))}`)
       this.#assert('fields(response, expected) == expected', message)

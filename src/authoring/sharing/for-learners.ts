@@ -4,6 +4,7 @@ import type { LoadedLesson } from '../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { withoutSolution } from '../../course/lesson/hide-solutions.ts'
 import { imagesIn } from '../../course/lesson/images.ts'
+import { filesUnder } from '../../course/lesson/overlay.ts'
 
 const SOLUTION = /^(drawn\/[^/]+\/)?solution\//
 const GIVEN = /^(lesson\.md$|world\.ts$|start\/|checks\/.*\.py$|drawn\/)/
@@ -25,8 +26,19 @@ export function forLearners({ id, files }: LessonFolder, { hasSolution }: { hasS
 /** The text may link to a line of the file. */
 const blank = (file: Files[string]): string => (typeof file === 'string' ? file.replaceAll(/[^\n]/g, '') : '')
 
+const areBlank = (files: Files): boolean => Object.values(files).every((file) => file === blank(file))
+
+/** For an author who edits a copy: a solution that has stayed behind begins as the starter. */
+export function withSolutionToWrite(folder: LessonFolder): LessonFolder {
+  const isLeftOut = areBlank(filesUnder(folder.files, 'solution'))
+  const files = Object.entries(folder.files).map(([path, file]) => {
+    const isBlank = isLeftOut && path.startsWith('solution/')
+    return [path, isBlank ? (folder.files[path.replace('solution/', 'start/')] ?? '') : file] as const
+  })
+  return { ...folder, files: Object.fromEntries(files) }
+}
+
 /** A lesson whose solution has stayed behind offers none. */
 export function asShared<L extends LoadedLesson>(loaded: L): L {
-  const isBlank = Object.values(loaded.lesson.solution).every((file) => file === blank(file))
-  return isBlank ? withoutSolution(loaded) : loaded
+  return areBlank(loaded.lesson.solution) ? withoutSolution(loaded) : loaded
 }

@@ -99,6 +99,8 @@ function wordsFor(message: string): string {
   const [, wanted = '', got = ''] = /expected (\w+), received (\w+)$/.exec(message) ?? []
   if (wanted === 'string' && (got === 'number' || got === 'boolean'))
     return `a text is expected, and YAML reads this as a ${got}: put it in quotes`
+  if (wanted === 'string' && got === 'object')
+    return 'a text is expected, and YAML reads this as a map: if it has a colon, put it in quotes'
   return wanted === '' ? message : `expected ${wanted}, and this is ${got}`
 }
 

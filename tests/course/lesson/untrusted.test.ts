@@ -83,8 +83,9 @@ describe('[AU2] the text', () => {
     '<button formaction="/a">',
     '<!-- a -->',
     '<p title="a',
+    '<p title="a > b">',
   ])('finds %s', (tag) => {
-    expect(unsafeMarkupIn(`<p title="<b>">a</p>${tag}`)).toBe(tag)
+    expect(unsafeMarkupIn(`<p title="&lt;b&gt;">a</p>${tag}`)).toBe(tag)
   })
 })
 

@@ -1,7 +1,8 @@
 /**
  * [AU2] Lessons are rendered with HTML turned off, but diagrams and highlighted code come from libraries. So the result
  * is also held against a list of what a lesson's markup can be. No listed element makes a browser read its content as
- * raw text, so this simple grammar sees the same tags as the browser does.
+ * raw text, and no attribute has a < or >. So this simple grammar sees the same tags as the browser does, and as the
+ * code that later adds the glossary's terms.
  */
 const ELEMENTS = new Set(
   [
@@ -11,7 +12,7 @@ const ELEMENTS = new Set(
   ].flatMap((names) => names.split(' ')),
 )
 
-const TAG = /^<\/?([a-z][a-z0-9]*)((?:\s+[a-zA-Z][\w-]*(?:="[^"]*")?)*)\s*\/?>/
+const TAG = /^<\/?([a-z][a-z0-9]*)((?:\s+[a-zA-Z][\w-]*(?:="[^"<>]*")?)*)\s*\/?>/
 const ATTRIBUTE = /([\w-]+)(?:="([^"]*)")?/g
 
 /** Attributes that run, load or submit something, whatever their value. */

@@ -1,6 +1,7 @@
-import { NOTE, noteOf, titleOf } from '../../../authoring/editing/draft.ts'
-import type { Files } from '../../../contract/files.ts'
+import { draftOf, folderOf, NOTE, noteOf, titleOf } from '../../../authoring/editing/draft.ts'
+import { editsOf, type Files } from '../../../contract/files.ts'
 import type { LeftOut } from '../../../contract/folder.ts'
+import type { LessonFolder, Published } from '../../../contract/lesson-folder.ts'
 import type { AppStores, StorePorts } from '../../stores/index.ts'
 import { draftIdOf } from '../../stores/playground/ids.ts'
 import { editionToCorrect } from '../../stores/school/lesson-editions.ts'
@@ -27,8 +28,8 @@ export interface Authoring {
   create(draft: Files): Promise<string>
   /** Returns a draft as it is now. */
   read(id: string): Promise<Files>
-  /** Finds a draft that was last published as this edition, or opened from it. */
-  findPublished(published: object): Promise<string | undefined>
+  /** Resolves to the draft that began as this edition or became it, or else to a new one. */
+  draftOfEdition(folder: LessonFolder, published: Published): Promise<string>
   /** Removes the histories of deleted drafts. */
   tidy(): Promise<void>
 }
@@ -39,6 +40,8 @@ export const NOT_HERE =
 export function createAuthoring(app: AppStores, ports: StorePorts, listUpload: Authoring['listUpload']): Authoring {
   let library: Library | undefined
   const drafts = async () => (await (await app.projects()).list()).filter(({ kind }) => kind === 'lesson')
+  const create = async (files: Files): Promise<string> =>
+    (await app.projects()).create({ name: titleOf(files) ?? '', files, kind: 'lesson' })
   async function read(id: string): Promise<Files> {
     const project = await (await app.projects()).read(id)
     if (project?.kind !== 'lesson') throw new Error(NOT_HERE)
@@ -55,12 +58,25 @@ export function createAuthoring(app: AppStores, ports: StorePorts, listUpload: A
       return { ...library, filesOf: once((id) => ofClass(id).catch(() => undefined)) }
     },
     listUpload,
-    create: async (files) => (await app.projects()).create({ name: titleOf(files) ?? '', files, kind: 'lesson' }),
+    create,
     read,
-    async findPublished(published) {
-      const wanted = JSON.stringify(noteOf({ [NOTE]: JSON.stringify({ published }) }).published)
-      for (const { id } of await drafts()) if (JSON.stringify(noteOf(await read(id)).published) === wanted) return id
-      return undefined
+    async draftOfEdition(folder, published) {
+      const [projects, edition] = [await app.projects(), draftOf(folder, { id: folder.id, published })]
+      const wanted = JSON.stringify(noteOf(edition).published)
+      for (const card of await drafts()) {
+        const files = await read(card.id)
+        const own = noteOf(files).published
+        if (JSON.stringify(own) === wanted) return card.id
+        // It may have been published from the class's page, of which the draft knows nothing.
+        const isOfClass = own === undefined || own.classId === published.classId
+        if (
+          isOfClass &&
+          folderOf(files).id === folder.id &&
+          Object.keys(editsOf(files, edition)).every((path) => path === NOTE)
+        )
+          return projects.restore({ ...card, files: edition }).then(() => card.id)
+      }
+      return create(edition)
     },
     async tidy() {
       const [storage, kept] = [await ports.versionStorage(), (await drafts()).map(({ id }) => draftIdOf(id))]

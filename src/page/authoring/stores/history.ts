@@ -16,13 +16,15 @@ export function versionedIn(draft: Files): Files {
 export interface History {
   /** Is told the draft as it was before each edit. */
   beforeEdit(draft: Files, proof: ProofState): void
+  /** Makes the next edit keep a version, however recent the last one is. */
+  mark(): void
   load(): Promise<Version[]>
   /** Keeps the present draft, and returns the edits that turn it into the version. */
   leaveFor(version: Version, draft: Files): Promise<FileEdits>
 }
 
 /**
- * [AU4] Keeps a draft as it was before the first edit of a visit, and then every few minutes. A version has whole
+ * [AU4] Keeps a draft as it was before the first edit of a visit or of another version, and every few minutes. A version has whole
  * files, so that it still fits after the draft has come out of a backup.
  */
 export function createHistory(draftId: string, ports: Pick<StorePorts, 'versionStorage' | 'now'>): History {
@@ -39,6 +41,7 @@ export function createHistory(draftId: string, ports: Pick<StorePorts, 'versionS
       // If the storage is full, saving the draft fails too, and the editor says so.
       keep(draft, { outcome, passed: rows.filter(({ ok }) => ok).length, total: rows.length }).catch(() => {})
     },
+    mark: () => void (last = -Infinity),
     load: async () => (await ports.versionStorage()).load(draftId),
     async leaveFor(version, draft) {
       await keep(draft, { outcome: 'replaced', passed: 0, total: 0 })

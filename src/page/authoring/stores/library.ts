@@ -17,7 +17,10 @@ async function fetchData<T>(file: string): Promise<T> {
     const response = await fetch(new URL(file, document.baseURI))
     return JSON.parse(await (await gunzipBody(response.body!)).text()) as T
   } catch (cause) {
-    throw new Error(`${file} could not be loaded from this site. Check your connection, and try again.`, { cause })
+    throw new Error(
+      `${file} could not be loaded from this site. Check your connection. A package for a learning platform lacks it.`,
+      { cause },
+    )
   }
 }
 

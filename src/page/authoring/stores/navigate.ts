@@ -1,8 +1,6 @@
-import { placeInView, type Focus } from '../../../authoring/editing/view.ts'
+import { isSameFocus, placeInView, type Focus } from '../../../authoring/editing/view.ts'
 import { filesUnder } from '../../../course/lesson/overlay.ts'
 import type { OpenDraft } from './open-draft.ts'
-
-export const isSameFocus = (a: Focus, b: Focus): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** Shows a version of the services, with one of its files in front. */
 export function focusOn({ state, workspace, files, ui }: OpenDraft, focus: Focus): void {

@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { under } from '../../../authoring/editing/draft.ts'
-import { firstDrawOf, runFilesOf, type Focus } from '../../../authoring/editing/view.ts'
+import { firstDrawOf, isSameFocus, placeInView, runFilesOf, type Focus } from '../../../authoring/editing/view.ts'
 import { applyEdits, editsOf, textsOf, type FileEdits, type Files } from '../../../contract/files.ts'
 import { checksIn } from '../../../contract/folder.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
@@ -27,7 +27,7 @@ import { showFiles } from './shown-files.ts'
 export interface DraftState {
   focus: Focus
   reading: Reading
-  /** The offset of the cursor in lesson.md, once the author has put it there. */
+  /** Where the author has put the cursor in lesson.md, counted from the end of the frontmatter, which others edit too. */
   cursor: number | undefined
 }
 
@@ -79,7 +79,8 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
   const draft = (): Files => files.getState().files
   const library = await authoring.library(draft())
   const reading = await readDraft(draft(), library)
-  const state = createStore<DraftState>()(() => ({ focus: { kind: 'starter' }, reading, cursor: undefined }))
+  const { focus = { kind: 'starter' } } = placeInView(files.getState().active)
+  const state = createStore<DraftState>()(() => ({ focus, reading, cursor: undefined }))
   const from = { stored: loaded.stored, restored: loaded.draft !== loaded.stored, tab: ports.newId() }
   const autosave = autosaveWorkspace(stored, files, from, ports)
 
@@ -110,7 +111,7 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     folder: files,
     view,
     write,
-    cameBack: (paths) => tell(`${paths.join(', ')} cannot be deleted here: it comes from ${BELOW[view().focus.kind]}.`),
+    cameBack: (paths) => tell(`${paths.join(', ')}: this version now has the same as ${BELOW[view().focus.kind]}.`),
   })
   let running: Files = {}
   const runFiles = (): Files => {
@@ -150,6 +151,10 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     }),
     state.subscribe((now, before) => {
       if (now.focus !== before.focus || now.reading !== before.reading) refresh()
+      if (now.focus !== before.focus) history.mark()
+      // The draft is stored with one open file, which is enough to find the version in view again.
+      const active = Object.keys(draft()).find((path) => isSameFocus(placeInView(path).focus, now.focus)) ?? ''
+      if (active !== files.getState().active) files.setState({ open: [active], active })
     }),
   ]
   proof.begin(reading)

@@ -1,4 +1,4 @@
-import { withInline } from '../../../authoring/editing/edit-text.ts'
+import { withBlock } from '../../../authoring/editing/edit-text.ts'
 import { contentOf, textOf } from '../../../contract/files.ts'
 import { LESSON_LIMITS } from '../../../contract/lesson-folder.ts'
 import { slug } from '../../../course/lesson/slug.ts'
@@ -27,7 +27,7 @@ async function shrunk(picture: Blob): Promise<Blob> {
   return canvas.convertToBlob({ type: 'image/webp', quality: 0.9 })
 }
 
-/** [AU7] Puts a picture into images/, and into the text at the cursor. Resolves to a message for the author. */
+/** [AU7] Puts a picture into images/, and into the text below the cursor. Resolves to a message for the author. */
 export async function addPicture(draft: OpenDraft, file: File): Promise<string> {
   if (!PICTURE_TYPES.includes(file.type)) return `${file.name} was not added: use PNG, JPEG, WebP, GIF, AVIF or SVG.`
   const picture = file.size > LESSON_LIMITS.picture ? await shrunk(file).catch(() => file) : file
@@ -38,7 +38,7 @@ export async function addPicture(draft: OpenDraft, file: File): Promise<string> 
   const [name, ending] = [slug(file.name.replace(/\.\w+$/, '')) || 'picture', ENDINGS[picture.type]]
   let path = `images/${name}.${ending}`
   for (let number = 2; path in files; number++) path = `images/${name}-${number}.${ending}`
-  const { source, line } = withInline(textOf(files, 'lesson.md') ?? '', `![](${path})`, draft.state.getState().cursor)
+  const { source, line } = withBlock(textOf(files, 'lesson.md') ?? '', `![](${path})`, draft.state.getState().cursor)
   if (!draft.write({ [path]: content, 'lesson.md': source })) return 'Another tab is editing this draft.'
   const at = source.split('\n')[line - 1]!.indexOf(`](${path})`)
   draft.ui.getState().revealCode('lesson.md', line, [at, at])

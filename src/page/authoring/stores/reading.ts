@@ -1,3 +1,4 @@
+import { uncollectedChecks } from '../../../authoring/editing/bookkeeping.ts'
 import { folderOf } from '../../../authoring/editing/draft.ts'
 import { firstDrawOf, type Ground } from '../../../authoring/editing/view.ts'
 import { textOf, type Files } from '../../../contract/files.ts'
@@ -17,7 +18,8 @@ export interface Reading {
 }
 
 export async function readDraft(draft: Files, library: Library, last?: Reading): Promise<Reading> {
-  const loaded = await readUntrusted(folderOf(draft), { ...library.around('Draft'), filesOf: library.filesOf })
+  const read = await readUntrusted(folderOf(draft), { ...library.around('Draft'), filesOf: library.filesOf })
+  const loaded = { ...read, problems: [...read.problems, ...uncollectedChecks(draft)] }
   const files = firstDrawOf(draft)
   const front = readFront(textOf(files, 'lesson.md') ?? '', 'lesson.md', []).data
   const { template = '' } = front ?? {}

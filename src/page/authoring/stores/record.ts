@@ -25,8 +25,7 @@ async function textIn(draft: OpenDraft): Promise<Text> {
     ...settled,
     source: textOf(files, 'lesson.md')!,
     cursor: draft.state.getState().cursor,
-    faultName: ({ spec, scope }) =>
-      `${faultText(spec)} on ${scopeText(scope, spec.type)}`.replace(/^./, (first) => first.toUpperCase()),
+    faultName: ({ spec, scope }) => `${scopeText(scope, spec.type)}: ${faultText(spec)}`,
   }
 }
 
@@ -47,7 +46,7 @@ export const addExercise = async (draft: OpenDraft, acts: readonly Act[], title:
 
 /** Returns a name that no check and no file of checks has, without `test_`. */
 function freeCheckName(files: Files, wanted: string): string {
-  const base = slug(wanted).split('-').slice(0, 7).join('_') || 'recorded'
+  const base = slug(wanted).split('-').slice(0, 14).join('_') || 'recorded'
   const isTaken = (name: string): boolean =>
     checkNamesOf(files).includes(`test_${name}`) ||
     ['checks', WITHHELD].some((folder) => `${folder}/test_${name}.py` in files)
@@ -56,31 +55,40 @@ function freeCheckName(files: Files, wanted: string): string {
   return name
 }
 
+const isWaiting = (act: Act): boolean => act.type === 'http' && act.outcomes.length < act.times
+
 export interface NewCheck {
   title: string
   hint: string
+  limitsTime: boolean
   isWithheld: boolean
+  /** Add it even if the solution fails it. */
+  isForced: boolean
 }
 
-/** Tries the check on the solution, and adds it. Adds nothing, and never settles, once `signal` is aborted. */
+/** Tries the check on the solution, and adds it if that passes. Adds nothing, and never settles, once `signal` is aborted. */
 export async function addCheck(
   draft: OpenDraft,
   acts: readonly Act[],
-  { isWithheld, ...about }: NewCheck,
+  { isWithheld, isForced, ...about }: NewCheck,
   signal: AbortSignal,
 ): Promise<FittedCheck> {
   if (!acts.some((act) => act.type === 'http'))
     throw new Error('A check looks at responses. Choose at least one request.')
-  if (acts.some((act) => act.type === 'http' && act.outcomes.length < act.times))
+  if (acts.some(isWaiting))
     throw new Error('A request is still waiting for its response. Let the lab go on, and try again.')
   const reading = await draft.read()
   const host = await draft.prover.hostFor(reading, signal)
   const name = freeCheckName(reading.draft, about.title)
-  const fitted = await fitCheck(acts, { ...about, name }, async (text) => {
+  const earlier = actsIn(draft.run.getState().events).filter(
+    (act) => act.seq < acts.at(-1)!.seq && !acts.some(({ seq }) => seq === act.seq) && !isWaiting(act),
+  )
+  const fitted = await fitCheck(acts, earlier, { ...about, name }, async (text) => {
     const added = { [`checks/test_${name}.py`]: text }
     return (await onSolution(host, reading.loaded, added, { seeds: TRIAL_SEEDS })).ok
   })
   signal.throwIfAborted()
+  if (!fitted.passes && !isForced) return fitted
   const path = `${isWithheld ? WITHHELD : 'checks'}/test_${name}.py`
   draft.write({ [path]: fitted.text })
   reveal(draft, path)

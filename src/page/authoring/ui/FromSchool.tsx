@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
-import { draftOf } from '../../../authoring/editing/draft.ts'
 import { editionToCorrect } from '../../stores/school/lesson-editions.ts'
 import { LessonSkeleton } from '../../ui/pages/LessonSkeleton.tsx'
 import type { Authoring } from '../stores/authoring.ts'
@@ -8,10 +7,10 @@ import { useAuthoring } from './context.ts'
 import { NotOpened } from './NotOpened.tsx'
 
 /** An author who has a draft of this very edition goes on with it, so that no unpublished work is left behind. */
-async function draftFor({ app, create, findPublished }: Authoring, classId: string, lesson: string): Promise<string> {
+async function draftFor({ app, draftOfEdition }: Authoring, classId: string, lesson: string): Promise<string> {
   if (app.school === null) throw new Error('This site is not a school.')
   const { folder, published } = await editionToCorrect(app.school, classId, lesson)
-  return (await findPublished(published)) ?? create(draftOf(folder, { id: folder.id, published }))
+  return draftOfEdition(folder, published)
 }
 
 /** Opens a class's lesson as a draft. */

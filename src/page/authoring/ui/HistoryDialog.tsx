@@ -8,7 +8,7 @@ import { VersionBrowser } from '../../ui/versions/VersionBrowser.tsx'
 import { VERSION_MINUTES, versionedIn } from '../stores/history.ts'
 import { useDraft } from './context.ts'
 
-const NOTE = `A version is kept before your first edit of a visit, and then every ${VERSION_MINUTES} minutes, up to ${MOST_VERSIONS}. Pictures stay as they are.`
+const NOTE = `A version is kept before your first edit of a visit or after switching versions, and every ${VERSION_MINUTES} minutes, up to ${MOST_VERSIONS}. Pictures stay as they are.`
 const NO_STORAGE = 'The browser’s storage for this site is full or blocked.'
 const NOTHING = {}
 

@@ -19,8 +19,9 @@ export function Preview({ onClick }: { onClick: MouseEventHandler<HTMLElement> }
 }
 
 /** Scrolls to the section that has the cursor, and as far into it as the cursor is. */
-function follow(text: HTMLElement, source: string, cursor: number): void {
+function follow(text: HTMLElement, source: string, inBody: number): void {
   const [begin, panel] = [bodyStartOf(source), text.closest('[role=tabpanel]')]
+  const cursor = begin + inBody
   if (cursor <= begin) return panel?.scrollTo(0, 0)
   const starts = [...source.matchAll(/^## /gm)].map(({ index }) => index).filter((index) => index > begin)
   const sections = [...text.querySelectorAll(':scope > div > section')]

@@ -93,6 +93,11 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
             <b>Add from the lab</b>.
           </p>
         )}
+        {Object.keys(lesson.solution).length === 0 && !lesson.sitting && (
+          <p className={styles.advice}>
+            Choose <b>Solution</b>, and edit a file that learners have to change.
+          </p>
+        )}
         <ul>
           {problems.map(({ file, line, key, message, help }, i) => (
             <li key={i} className={styles.problem}>

@@ -15,7 +15,7 @@ import { Button, InlineCode, tell } from '../../ui/design/index.ts'
 import { TextField } from '../../ui/panels/parts/fields.tsx'
 import { addressOf } from '../../ui/share/copy-link.ts'
 import { isProved } from '../stores/proof.ts'
-import { useDraft } from './context.ts'
+import { useDraft, useDraftState } from './context.ts'
 import { downloadDraft, saveZip } from './download.ts'
 import styles from './Dialogs.module.css'
 
@@ -27,7 +27,8 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
   const { school } = useAppStores()
   const files = useStore(draft.files, (state) => state.files)
   const folder = useMemo(() => folderOf(files), [files])
-  const status = useStore(draft.proof, (proof) => (isProved(proof) ? 'proved' : proof.status))
+  const isSound = useDraftState(({ reading }) => reading.loaded.problems.length === 0)
+  const status = useStore(draft.proof, (proof) => (isSound && isProved(proof) ? 'proved' : proof.status))
   const onPublished = (published: Published) =>
     void draft.write({ [NOTE]: JSON.stringify({ id: published.lesson, published }) })
   return (

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { actsIn, requestLine, type Act } from '../../../authoring/recording/acts.ts'
+import { actsIn, type Act } from '../../../authoring/recording/acts.ts'
 import type { FittedCheck } from '../../../authoring/recording/fit-check.ts'
+import { isHeldUp } from '../../../authoring/recording/write-check.ts'
 import { messageOf } from '../../../lib/error-message.ts'
 import { commandText } from '../../../views/reducers/describe.ts'
 import { useRun } from '../../stores/index.ts'
@@ -26,7 +27,7 @@ function actText(act: Act): string {
   if (act.type !== 'http') return commandText(act)
   const statuses = [...new Set(act.outcomes.map(({ status }) => status || 'no response'))].join(', ')
   const body = act.request.body.replaceAll(/\s+/g, ' ')
-  return `${requestLine(act.request)}${body && ` ${body}`}${act.times > 1 ? ` ×${act.times}` : ''} → ${statuses || 'waiting'}`
+  return `${act.request.method} ${act.request.url.replace('http://', '')}${body && ` ${body}`}${act.times > 1 ? ` ×${act.times}` : ''} → ${statuses || 'waiting'}`
 }
 
 /** The last event of each run that has been used, so that the next recording begins after it. */
@@ -54,6 +55,11 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
   const [title, setTitle] = useState('')
   const [hint, setHint] = useState('')
   const [isWithheld, setWithheld] = useState(false)
+  const [limitsTime, setLimitsTime] = useState(false)
+  /** The acts with which the solution has failed. */
+  const [failed, setFailed] = useState('')
+  const choice = `${result} ${[...chosen].join()}`
+  const isForced = failed === choice
   const [problem, setProblem] = useState('')
   const [isBusy, setBusy] = useState(false)
   const trial = useRef(new AbortController())
@@ -66,7 +72,16 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
     else if (result === 'exercise') await addExercise(draft, wanted, title)
     else {
       trial.current = new AbortController()
-      const fitted = await addCheck(draft, wanted, { title, hint, isWithheld }, trial.current.signal)
+      const fitted = await addCheck(
+        draft,
+        wanted,
+        { title, hint, limitsTime, isWithheld, isForced },
+        trial.current.signal,
+      )
+      if (!fitted.passes && !isForced) {
+        setFailed(choice)
+        throw new Error('The solution fails this check. Did you record it on the starter?')
+      }
       toast(aboutCheck(fitted), fitted.passes ? undefined : 'degraded')
     }
     used.set(draft, { runId, seq: wanted.at(-1)!.seq })
@@ -125,6 +140,12 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
         {result === 'check' && (
           <>
             <TextField label="Hint for a learner who fails it" value={hint} onChange={setHint} required />
+            {acts.some((act) => chosen.has(act.seq) && isHeldUp(act)) && (
+              <label className={styles.option}>
+                <input type="checkbox" checked={limitsTime} onChange={() => setLimitsTime(!limitsTime)} />
+                Slow requests must not take much longer than here. Say so in your text.
+              </label>
+            )}
             <label className={styles.option}>
               <input type="checkbox" checked={isWithheld} onChange={() => setWithheld(!isWithheld)} />
               Withhold it: only grading runs it, and learners never get it
@@ -132,10 +153,12 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
           </>
         )}
         <div className={styles.actions}>
-          <p role="alert">{isBusy && result === 'check' ? 'Trying it on the solution, with drawn data…' : problem}</p>
+          <p role="alert">
+            {isBusy && result === 'check' ? 'Trying it on the solution, also with other names and numbers…' : problem}
+          </p>
           <Button onPress={onClose}>Cancel</Button>
           <Button variant="primary" type="submit" isDisabled={isBusy}>
-            Add
+            {isForced ? 'Add it anyway' : 'Add'}
           </Button>
         </div>
       </form>
@@ -143,9 +166,14 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
   )
 }
 
-function aboutCheck({ passes, fields, drawn }: FittedCheck): string {
-  if (!passes)
-    return 'Added the check, but the solution fails it. Did you record it on the starter, or leave out a request that it depends on?'
-  const draws = drawn.length > 0 ? ` It draws ${drawn.map(({ key }) => key).join(', ')}.` : ''
-  return `Added the check, which the solution passes.${draws}${fields ? '' : ' It does not compare whole bodies, because the solution returned others.'}`
+function aboutCheck({ passes, fields, drawn, setUp }: FittedCheck): string {
+  if (!passes) return 'Added the check. Correct it, or the solution, until that passes.'
+  return [
+    'Added the check, which the solution passes.',
+    setUp.length > 0 && 'It first repeats your earlier steps, on which it depends.',
+    drawn.length > 0 && `It varies ${drawn.map(({ key }) => key).join(', ')} from run to run.`,
+    !fields && 'It does not compare whole bodies, because the solution returned others.',
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

@@ -2,6 +2,7 @@ import { FileUp } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { draftOf } from '../../../authoring/editing/draft.ts'
+import { withSolutionToWrite } from '../../../authoring/sharing/for-learners.ts'
 import { readLessonLink } from '../../../authoring/sharing/link.ts'
 import { lessonsAmong } from '../../../authoring/sharing/on-disk.ts'
 import type { LessonFolder } from '../../../contract/lesson-folder.ts'
@@ -49,7 +50,7 @@ export default function SharedLesson({ link }: { link: string | undefined }) {
         </p>
       </Message>
     )
-  const copy = async () => navigate(`/write/${await authoring.create(draftOf(await folder()))}`)
+  const copy = async () => navigate(`/write/${await authoring.create(draftOf(withSolutionToWrite(await folder())))}`)
   return (
     <AsLearner
       key={picked?.count}

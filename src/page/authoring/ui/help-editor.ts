@@ -1,9 +1,9 @@
+import { bodyStartOf } from '../../../authoring/editing/edit-text.ts'
 import { suggestionsAfter, type Names } from '../../../authoring/editing/suggestions.ts'
-import { ownPathOf, placeInView } from '../../../authoring/editing/view.ts'
+import { isSameFocus, ownPathOf, placeInView } from '../../../authoring/editing/view.ts'
 import type { LessonCard } from '../../../contract/lesson.ts'
 import { imagesIn } from '../../../course/lesson/images.ts'
 import { monaco } from '../../ui/editor/monaco.ts'
-import { isSameFocus } from '../stores/navigate.ts'
 import type { OpenDraft } from '../stores/open-draft.ts'
 import { addPicture, PICTURE_TYPES } from '../stores/pictures.ts'
 
@@ -29,7 +29,9 @@ export function helpEditor(draft: OpenDraft, cards: readonly LessonCard[], tell:
     disposables.push(
       editor.onDidChangeModel(() => queueMicrotask(quieten)),
       editor.onDidChangeCursorPosition(({ position }) => {
-        if (isText() && editor.hasTextFocus()) state.setState({ cursor: editor.getModel()!.getOffsetAt(position) })
+        const model = editor.getModel()!
+        if (isText() && editor.hasTextFocus())
+          state.setState({ cursor: model.getOffsetAt(position) - bodyStartOf(model.getValue()) })
       }),
     )
   }

@@ -29,7 +29,7 @@ import { LazyOfflineMark } from '../offline/LazyOfflineMark.tsx'
 import styles from './CourseIndex.module.css'
 
 export function CourseIndex() {
-  const { cards } = useAppStores()
+  const { cards, platform } = useAppStores()
   useTitle('')
   const parts = groupByPart(cards)
   const listed = useSettings((settings) => settings.corePath) ? groupByPart(coreOf(cards)) : parts
@@ -55,7 +55,12 @@ export function CourseIndex() {
         <OwnFolder />
       </main>
       <footer className={styles.foot}>
-        <WhereLabsRun /> <Link href="/manual">Manual</Link> · <Link href="/write">Write a lesson</Link> ·{' '}
+        <WhereLabsRun /> <Link href="/manual">Manual</Link> ·{' '}
+        {!platform && (
+          <>
+            <Link href="/write">Write a lesson</Link> ·{' '}
+          </>
+        )}
         <Link href="/accessibility">Accessibility</Link> ·{' '}
         <a href={NOTICES_FILE} target="_blank">
           Licences

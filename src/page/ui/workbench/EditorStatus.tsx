@@ -1,5 +1,6 @@
 import { plural } from '../../../lib/plural.ts'
 import { isStarting, useLessonStores, useRun, useWorkspace, type RunState, type SaveState } from '../../stores/index.ts'
+import { NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
 import { useDiagnosed } from '../editor/python/diagnostics-store.ts'
 import { useProblems } from '../editor/use-markers.ts'
 import { Mark } from '../design/index.ts'
@@ -10,7 +11,7 @@ import styles from './EditorStatus.module.css'
 
 /** A quiet line under the code: problems, what the lab is doing, and where the edits are. */
 export function EditorStatus() {
-  const { folder } = useLessonStores()
+  const { folder, autosave } = useLessonStores()
   const save = useWorkspace((workspace) => workspace.save)
   const hold = useWorkspace((workspace) => workspace.hold)
   const run = useRun((state) => runWords(state))
@@ -26,7 +27,9 @@ export function EditorStatus() {
       <span className={styles.tab}>Esc, then Tab leaves the editor</span>
       <span>
         {hold === 'editing'
-          ? saveWords(save, folder?.name ?? null)
+          ? autosave === NO_AUTOSAVE
+            ? 'Not saved'
+            : saveWords(save, folder?.name ?? null)
           : hold === 'conflict'
             ? 'Not saved until you choose'
             : 'Read-only'}

@@ -74,7 +74,8 @@ export function HttpPanel() {
       <div className={styles.content} data-editing={edited !== null || undefined}>
         {edited !== null ? (
           <Composer
-            key={formKey}
+            // An author may change the saved request.
+            key={[formKey, edited.method, edited.headers, edited.body].join()}
             saved={edited}
             menu={menu}
             address={address}

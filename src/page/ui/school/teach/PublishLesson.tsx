@@ -3,12 +3,14 @@ import { Link } from 'wouter'
 import type { LessonFolder, Published } from '../../../../contract/lesson-folder.ts'
 import type { ClassLessons, Upload } from '../../../../contract/school-lessons.ts'
 import { SchoolError } from '../../../stores/school/client.ts'
+import { Button } from '../../design/index.ts'
 import { Form } from '../parts.tsx'
 import { useAccount, usePresentClass, useResource, useSchool } from '../use-school.ts'
 import { Loading, Select } from './controls.tsx'
 import { Conflict } from './lessons/Conflict.tsx'
 import { Publishing } from './lessons/Publishing.tsx'
 import styles from './teach.module.css'
+import { timeText } from './times.ts'
 
 interface PublishProps {
   folder: LessonFolder
@@ -77,12 +79,21 @@ function ToClass({ folder, published, onPublished, classId, name }: PublishProps
     })
   if (current !== undefined && current.edition !== basedOn)
     return <Conflict classId={classId} current={current} isNew={basedOn === null} onReplace={send} />
+  const waiting = list.uploads.find(({ lesson }) => lesson === folder.id)
   return (
     <>
       <p>
         {current ? `This corrects “${current.title}” for ${name}.` : `This is a new lesson for ${name}.`} The school
         proves it first, and shows what it does to grades. Learners see nothing until you confirm.
       </p>
+      {waiting && (
+        <p>
+          An upload of this lesson from {timeText(waiting.at)} is not published yet. It lacks any later edits.{' '}
+          <Button size="sm" onPress={() => setUpload(waiting)}>
+            Continue with it
+          </Button>
+        </p>
+      )}
       <Form button="Prove it in the school" isPrimary onSubmit={() => send(current ? basedOn : null)} />
     </>
   )
