@@ -49,6 +49,7 @@ function seat(shared: SharedCheck) {
     collected: (planned: PlannedCheck[]) => message({ type: 'collected', runId, count: planned.length, planned }),
     ask: () => message({ type: 'next', runId }),
     result: (result: CheckResult) => message({ type: 'result', runId, result }),
+    log: (id: string, seed: number) => message({ type: 'log', runId, id, seed, events: [] }),
   }
 }
 
@@ -76,6 +77,21 @@ describe('[G3] judges side by side', () => {
     one.ask()
     expect((await verdict).results.map(({ id, seed }) => `${id}${seed}`)).toEqual(['a1', 'b1', 'a2', 'b2'])
     expect(await verdict).toMatchObject({ points: 2, pointsMax: 4, error: '' })
+  })
+
+  it('give no verdict before the last log, even if another judge asks in between', async () => {
+    const shared = new SharedCheck('', request, { hasWorld: false, isAwaited: true })
+    const [one, late] = [seat(shared), seat(shared)]
+    const logs: string[] = []
+    const atVerdict = shared.go({ result() {}, log: (id) => void logs.push(id) }).then(() => [...logs])
+    one.collected(plan('a', 1))
+    one.ask()
+    one.result(checkResult('a', 'failed', 1))
+    late.ask()
+    await new Promise(setImmediate)
+    one.log('a', 1)
+    one.ask()
+    expect(await atVerdict).toEqual(['a'])
   })
 
   it('lose nothing where one dies that had no check yet', async () => {

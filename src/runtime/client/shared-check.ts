@@ -35,6 +35,8 @@ export class SharedCheck {
    * them.
    */
   readonly #asking = new Set<Judge>()
+  /** Judges that have reported a result and have not asked since, so its log may still be on its way. */
+  readonly #reporting = new Set<Judge>()
   readonly #results: CheckResult[] = []
   readonly #verdict: Promise<Verdict>
   #end!: (verdict: Verdict) => void
@@ -63,6 +65,10 @@ export class SharedCheck {
     return !this.#isOver && (this.#assignment?.isWorthJoining ?? true)
   }
 
+  get #isWhole(): boolean {
+    return this.#results.length > 0 && this.#results.length === this.#planned?.length
+  }
+
   /** Adds a judge. Messages of its engine go to the returned handlers. */
   join(judge: Judge): { message(message: EngineMessage): void; failed(reason: string): void } {
     const { request } = this
@@ -74,7 +80,7 @@ export class SharedCheck {
       message: (message) => {
         if (message.type === 'collected') this.#collected(message.planned ?? [])
         else if (message.type === 'next') this.#ask(judge, seed)
-        else if (message.type === 'result') this.#result(message.result)
+        else if (message.type === 'result') this.#result(judge, message.result)
         else if (message.type === 'log') this.#listener?.log(message.id, message.seed, message.events)
         else if (message.type === 'verdict') this.#gone(judge, message.error)
         else if (message.type === 'failed') this.#gone(judge, message.message)
@@ -111,9 +117,10 @@ export class SharedCheck {
   #ask(judge: Judge, seed: number): void {
     this.#assignment?.join(judge, seed)
     this.#asking.add(judge)
+    this.#reporting.delete(judge)
     judge.rest(true)
     // After the last result, nothing that pytest or a newly added judge does can change the verdict.
-    if (this.#results.length > 0 && this.#results.length === this.#planned?.length) this.#finish()
+    if (this.#isWhole && this.#reporting.size === 0) this.#finish()
     else this.#giveOut()
   }
 
@@ -133,7 +140,8 @@ export class SharedCheck {
     judge.post({ type: 'next', runId: this.id, place })
   }
 
-  #result(result: CheckResult): void {
+  #result(judge: Judge, result: CheckResult): void {
+    this.#reporting.add(judge)
     this.#results.push(result)
     this.#listener?.result(result)
   }
@@ -141,6 +149,7 @@ export class SharedCheck {
   #gone(judge: Judge, error: string): void {
     if (!this.#judges.delete(judge)) return
     this.#asking.delete(judge)
+    this.#reporting.delete(judge)
     this.#assignment?.leave(judge)
     this.#error ||= error
     judge.done()
@@ -154,7 +163,6 @@ export class SharedCheck {
     const places = new Map((this.#planned ?? []).map((check, place) => [keyOf(check), place]))
     const results = this.#results.toSorted((a, b) => (places.get(keyOf(a)) ?? 0) - (places.get(keyOf(b)) ?? 0))
     // A judge that died without losing a check does not affect the verdict.
-    const isWhole = results.length > 0 && results.length === this.#planned?.length
-    this.#end(verdictOf(results, isWhole ? '' : this.#error))
+    this.#end(verdictOf(results, this.#isWhole ? '' : this.#error))
   }
 }
