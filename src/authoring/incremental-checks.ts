@@ -108,14 +108,26 @@ function baseOf({ run, seeds }: CheckRequest, world: string): string {
 
 function testsOf(request: CheckRequest, world: string): Known[] {
   const files = Object.entries(request.checks).sort(([a], [b]) => (a < b ? -1 : 1))
-  const base = [baseOf(request, world), files.filter(([file]) => !IS_TESTS.test(file))]
-  return files
-    .filter(([file]) => IS_TESTS.test(file))
-    .flatMap(([file, source]) => {
-      const { tests, rest } = testsIn(typeof source === 'string' ? source : '')
-      return [...tests].map(([name, text]) => {
-        const others = [...tests].filter(([other]) => other !== name && new RegExp(`\\b${other}\\b`).test(text))
-        return { file, name, key: digest([base, file, rest, text, others]) }
-      })
-    })
+  const sources = files.map(([file, source]) => ({ file, source: typeof source === 'string' ? source : '' }))
+  const parsed = sources
+    .filter(({ file }) => IS_TESTS.test(file))
+    .map(({ file, source }) => ({ file, ...testsIn(source) }))
+  const isImported = (file: string): boolean =>
+    sources.some(({ source }) =>
+      source.match(/^\s*(from|import)\s.*/gm)?.some((line) => line.includes(file.slice(file.lastIndexOf('/') + 1, -3))),
+    )
+  const base = digest([
+    baseOf(request, world),
+    files.filter(([file]) => !IS_TESTS.test(file) || isImported(file)),
+    // Only a run of everything shows what these have: a mistake, or tests in a class.
+    parsed
+      .filter(({ tests, rest }) => tests.size === 0 || /^class\s/m.test(rest))
+      .map(({ file, rest }) => [file, rest]),
+  ])
+  return parsed.flatMap(({ file, tests, rest }) =>
+    [...tests].map(([name, text]) => {
+      const others = [...tests].filter(([other]) => other !== name && new RegExp(`\\b${other}\\b`).test(text))
+      return { file, name, key: digest([base, file, rest, text, others]) }
+    }),
+  )
 }

@@ -86,6 +86,27 @@ describe('what a change can affect', () => {
     ])
   })
 
+  it.each([
+    ['a file without tests', {}, { 'checks/test_b.py': 'de test_b(lab):' }],
+    ['tests in a class', {}, { 'checks/test_b.py': 'class TestB:\n    def test_b(self): ...\ndef test_c(): ...' }],
+    [
+      'a file that another imports',
+      { 'checks/test_b.py': 'def test_b(): 1' },
+      { 'checks/test_b.py': 'def test_b(): 2' },
+    ],
+  ])('[G14] runs everything after a change to %s', async (_, before, after) => {
+    const calls: unknown[] = []
+    const memory = new CheckMemory(async (_runtime, { only }) => {
+      calls.push(only)
+      return { verdict: verdictOf([], ''), logs: new Map() }
+    })
+    const run = runRequest({}, { services: [], volumes: [], networks: [] } as unknown as CheckRequest['run']['lab'], 1)
+    const first = 'checks/test_b.py' in before ? `from test_b import test_b as helper\n${CHECKS}` : CHECKS
+    for (const more of [before, after])
+      await memory.run({} as SandboxRuntime, { run, checks: { 'checks/test_a.py': first, ...more }, seeds: [1] }, null)
+    expect(calls).toEqual([undefined, undefined])
+  })
+
   it('[G14] does not take the results of a step’s checks for those of all', async () => {
     const calls: unknown[] = []
     const memory = new CheckMemory(async (_runtime, { names }) => {
