@@ -6,7 +6,8 @@ import { readLock } from '../node/python-sources.ts'
 import { courseVersion, faultlineVersion } from '../node/versions.ts'
 import { gradedLessons } from './course.ts'
 import { Grader, variantFor, type Grade } from './grader.ts'
-import { NOTHING_WITHHELD, WITHHELD_CHECKS } from './grading-yaml.ts'
+import { NOTHING_WITHHELD } from './grading-yaml.ts'
+import { WITHHELD_CHECKS } from '../contract/withheld.ts'
 
 const versionsSchema = z.object({ faultline: z.string(), course: z.string() })
 export type Versions = z.infer<typeof versionsSchema>

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import * as z from 'zod'
 import { bytesOf, textsOf, type Files } from '../contract/files.ts'
+import { withheldPathOf } from '../contract/withheld.ts'
 import type { SourceProblem } from '../contract/lab.ts'
 import { nearest, listed } from '../lab/problems.ts'
 import { readFiles } from '../course/lesson/load.ts'
@@ -126,17 +127,6 @@ export const NO_POLICY: LessonPolicy = {
   placeOf: () => '',
 }
 export const NOTHING_WITHHELD: Withheld = { seeds: [], checks: () => ({}), policy: () => NO_POLICY }
-
-/** The folder for withheld checks among the lesson's own. */
-export const WITHHELD_CHECKS = 'checks/withheld/'
-
-/** Renames a withheld checks/NAME.py: pytest requires a unique name for each module, and the lesson may use the same. */
-export const withheldPathOf = (file: string): string =>
-  file.replace('checks/', WITHHELD_CHECKS).replace(/\/(test_[^/]+)\.py$/, '/$1_withheld.py')
-
-/** The reverse. */
-export const pathInWithheldFolder = (file: string): string =>
-  file.replace(WITHHELD_CHECKS, 'checks/').replace(/\/(test_[^/]+)_withheld\.py$/, '/$1.py')
 
 /**
  * Reads the folder given by --withheld: grading.yaml, and LESSON/checks/test_*.py for each lesson with further checks.

@@ -2,7 +2,7 @@ import type { Files } from '../contract/files.ts'
 import { starterOf } from '../contract/milestones.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import type { Grade, GradedLesson, GradeLimits, Grader } from './grader.ts'
-import { WITHHELD_CHECKS } from './grading-yaml.ts'
+import { WITHHELD_CHECKS } from '../contract/withheld.ts'
 import { summariesOf } from './results.ts'
 
 /** What became of a lesson's own solution when it was graded like a submission. */

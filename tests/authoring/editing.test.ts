@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { afterReport, uncollectedChecks, withoutGoneChecks } from '../../src/authoring/editing/bookkeeping.ts'
-import { draftOf, folderOf } from '../../src/authoring/editing/draft.ts'
+import { continuing, draftOf, folderOf, noteOf } from '../../src/authoring/editing/draft.ts'
 import { bodyStartOf, withBlock, withEntry, withInline, withPoints } from '../../src/authoring/editing/edit-text.ts'
 import { copyDraft, exampleDraft, projectDraft } from '../../src/authoring/editing/new-drafts.ts'
 import { suggestionsAfter, type Names } from '../../src/authoring/editing/suggestions.ts'
@@ -40,11 +40,22 @@ describe('[AU4] a draft', () => {
       const files = scaffold.template(id)
       const program = Object.keys(files).find((path) => path.endsWith('main.py'))!
       const requests = [{ name: 'Add: "it"', method: 'POST', url: 'http://api:8001/items', headers: [], body: 'a: b' }]
-      const { problems, lesson } = await read(projectDraft({ title: 'A: b', files, requests, faults: [], program }))
-      expect(problems).toEqual([])
+      const draft = projectDraft({ title: 'A: b', files, requests, faults: [], program })
+      const { problems, lesson } = await read(draft)
+      expect([problems, draft['README.md']]).toEqual([[], files['README.md']])
       expect(lesson).toMatchObject({ title: 'A: b', requests, solution: { [program]: files[program] } })
     },
   )
+
+  it('[SC104] remembers the edition that it continues in each class', () => {
+    const [a1, b1, a2] = [['a', 1] as const, ['b', 1] as const, ['a', 2] as const].map(([classId, edition]) => ({
+      classId,
+      lesson: 'own/hello',
+      edition,
+    }))
+    const draft = [a1!, b1!, a2!].reduce((files, one) => applyEdits(files, continuing(files, one)), EXAMPLE)
+    expect(noteOf(draft)).toEqual({ id: 'own/hello', published: [a2, b1] })
+  })
 
   it('from a copy is a new lesson', () => {
     const text = '---\n# Mine\ntitle: A\nadded: 2026-12-31\nsplitFrom: a/b\n---\nText\n'
@@ -74,6 +85,11 @@ describe('[AU5] a view', () => {
     const { problems, mutants } = await read(draft)
     expect([problems, mutants[1]!.overlay[MAIN]]).toEqual([[], solved.replace('"world"', '"moon"')])
     expect(edited(draft, MUTANT!, { [MAIN]: solved })).toEqual(EXAMPLE)
+  })
+
+  it('of the example’s wrong solution follows the solution', () => {
+    const draft = edited(EXAMPLE, SOLUTION!, { [MAIN]: `${shown(EXAMPLE, SOLUTION!)}# More.\n` })
+    expect(shown(draft, { kind: 'mutant', name: 'greets-nobody' })).toMatch(/\{"hello": ""\}\n# More/)
   })
 
   it('shows whatever was typed, and leaves the layers below alone', () => {

@@ -7,7 +7,7 @@ import { draftOf, folderOf } from '../../src/authoring/editing/draft.ts'
 import { exampleDraft } from '../../src/authoring/editing/new-drafts.ts'
 import { asShared, forLearners, withSolutionToWrite } from '../../src/authoring/sharing/for-learners.ts'
 import { readLessonLink, SHARED_PATH, writeLessonLink } from '../../src/authoring/sharing/link.ts'
-import { courseAround, lessonAt, lessonsAmong } from '../../src/authoring/sharing/on-disk.ts'
+import { courseAround, isOfLesson, lessonAt, lessonsAmong } from '../../src/authoring/sharing/on-disk.ts'
 import { LIBRARY_FILE } from '../../src/contract/authoring-library.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { readUntrusted } from '../../src/course/lesson/untrusted/read-folder.ts'
@@ -51,6 +51,12 @@ describe('[AU10] the folder', () => {
     expect(lessonAt('', EXAMPLE.files, 'My lesson (2)').id).toBe('01-own-lessons/my-lesson-2')
   })
 
+  it('has the withheld checks that lie under its part’s name', () => {
+    const files = { 'lessons/a/b/lesson.md': '', 'withheld/a/b/checks/test_c.py': 'c' }
+    expect(isOfLesson('lessons/a/b', 'withheld/a/b/checks/test_c.py')).toBe(true)
+    expect(lessonAt('lessons/a/b', files, '').withheld).toEqual({ 'checks/test_c.py': 'c' })
+  })
+
   it('is refused whole if a file cannot be read, or if it is too large', async () => {
     const entry = { path: 'a/lesson.md', size: 6e6, read: () => Promise.reject(new Error('It was read.')) }
     const upload = { name: 'a', origin: 'a.zip', entries: [entry], left: [] }
@@ -69,6 +75,12 @@ describe('[AU11] a shared lesson', () => {
       problems: [],
       lesson: { hidesSolution: true },
     })
+  })
+
+  it('is refused if a check only looks withheld, or a withheld file is no check', async () => {
+    const files = { ...EXAMPLE.files, 'checks/withheld/test_a.py': '' }
+    const { problems } = await readUntrusted({ ...EXAMPLE, files, withheld: { 'checks/data.json': '{}' } }, around)
+    expect(problems.map(({ file }) => file)).toEqual(['checks/withheld/test_a.py', 'withheld-checks/data.json'])
   })
 
   it('gives whoever edits a copy the starter as a solution to begin with', () => {

@@ -1,9 +1,12 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { unzipSync } from 'fflate'
+import { courseAround } from '../../src/authoring/sharing/on-disk.ts'
 import { listFiles } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
+import { zipOf } from '../../src/page/ui/workbench/zip.ts'
 import { faultline } from '../cli/faultline.ts'
+import { helloFolder } from '../school/lesson-folders.ts'
 import { violations } from './axe.ts'
 import { code, codeArea, editorReady, LAPTOP, openFile, openLesson, PHONE, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
@@ -139,7 +142,10 @@ test('[AU4] [AU5] [AU7] the text has completion, problems and pictures; a draft 
   await expect(code(page)).not.toContainText('/hello')
   await shot(page, 'try')
   await button(page, 'Back to the editor').click()
-  await expect(button(page, 'Solution').first()).toHaveAttribute('aria-pressed', 'true')
+  await expect(button(page.getByRole('group', { name: 'Version of the services' }), 'Solution')).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  )
   await button(page, 'History of this draft').click()
   await button(page, 'Restore this version').waitFor()
   await shot(page, 'history')
@@ -204,6 +210,23 @@ test('[AU6] [AU8] mutate finds a weak check, and a finding becomes an exercise',
     SLOW,
   )
   await shot(page, 'finding')
+})
+
+test('[AU6] the table runs withheld checks as grading does: in a class, and under a public file’s name', async ({
+  page,
+}) => {
+  const zip = test.info().outputPath('course.zip')
+  const check =
+    'class TestMore:\n    def test_more(self, lab):\n        assert lab.get("http://orders:8001/hello").status == 201\n'
+  const files = courseAround(helloFolder({}, { 'checks/test_hello.py': check }))
+  fs.writeFileSync(zip, zipOf(files, 'course'))
+  await page.goto('./#/write')
+  await choose(page, 'Open a zip', zip)
+  await expect(table(page).getByRole('listitem', { name: 'Withheld checks' })).toContainText(/To correct.*test_more/, {
+    timeout: 3 * SLOW.timeout,
+  })
+  await change(page, 'withheld-checks/test_hello.py', (text) => text.replace('201', '200'))
+  await works(page)
 })
 
 test('[AU3] [AU10] one of our lessons works in the editor, and downloads unchanged', async ({ page }) => {

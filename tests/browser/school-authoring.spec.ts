@@ -1,11 +1,13 @@
-import { editorReady } from './page.ts'
+import { helloFolder } from '../school/lesson-folders.ts'
+import { editorReady, openFile } from './page.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
 import { review } from './school-review.ts'
 import { expect, test, type Page } from './test.ts'
-import { button, change, solve, TITLE, works, writeLesson } from './write-lesson.ts'
+import { button, change, solve, textInEditor, TITLE, works, writeLesson } from './write-lesson.ts'
 
 test.describe.configure({ timeout: 1_200_000 })
 const PROOF = { timeout: 240_000 }
+const CHECK = 'checks/test_a_refused_item_is_not_listed.py'
 
 let school: RunningSchool
 test.beforeAll(async () => {
@@ -28,7 +30,7 @@ async function publish(page: Page, edition: number): Promise<void> {
   await expect(dialog).toContainText(`Edition ${edition} is published`)
 }
 
-test('[AU4] [SC101] a new instructor writes a lesson, publishes it, corrects a check and regrades', async ({
+test('[AU4] [SC101] [SC104] a new instructor writes a lesson, publishes it, corrects a check and regrades', async ({
   browser,
 }) => {
   const [instructor, learner] = [await newDevice(browser), await newDevice(browser)]
@@ -59,9 +61,7 @@ test('[AU4] [SC101] a new instructor writes a lesson, publishes it, corrects a c
   await test.step('the instructor corrects the check, and regrades', async () => {
     await button(instructor, `Correct ${TITLE}`).click()
     await editorReady(instructor)
-    await change(instructor, 'checks/test_a_refused_item_is_not_listed.py', (text) =>
-      text.replace('== 503', 'in (502, 503)'),
-    )
+    await change(instructor, CHECK, (text) => text.replace('== 503', 'in (502, 503)'))
     await works(instructor)
     await publish(instructor, 2)
     await button(instructor, 'Start a regrade').click()
@@ -73,4 +73,52 @@ test('[AU4] [SC101] a new instructor writes a lesson, publishes it, corrects a c
 
   await learner.reload()
   await expect(learner.getByRole('listitem').filter({ hasText: TITLE })).toContainText('4 of 4')
+
+  await test.step('a draft that lacks the class’s last change replaces it only on request', async () => {
+    const dialog = instructor.getByRole('dialog')
+    await instructor.goto(`${school.origin}/#/school/teach/${id}/lessons`)
+    await button(instructor, `Editions of ${TITLE}`).click()
+    await button(dialog, 'Preview edition 1').click()
+    await button(dialog, 'Use edition 1').click()
+    await expect(dialog).toContainText('The class has edition 1 again.')
+    await instructor.goto(`${school.origin}/#/write`)
+    await instructor.getByRole('link', { name: new RegExp(`^${TITLE}`) }).click()
+    await editorReady(instructor)
+    const mine = instructor.url()
+
+    await button(instructor, 'Publish').click()
+    await expect(dialog).toContainText('your draft lacks that change. The Instructor changed it')
+    await expect(button(dialog, 'Prove it in the school')).toBeHidden()
+    await review(instructor, 'publish-conflict')
+    await button(dialog, 'Open the class’s edition').click()
+    await instructor.waitForURL(({ href }) => href !== mine && /#\/write\/[^/]+$/.test(href))
+    await editorReady(instructor)
+    await openFile(instructor, CHECK)
+    await expect.poll(() => textInEditor(instructor)).toContain('== 503')
+
+    await instructor.goto(mine)
+    await editorReady(instructor)
+    await openFile(instructor, CHECK)
+    await expect.poll(() => textInEditor(instructor)).toContain('in (502, 503)')
+    await button(instructor, 'Publish').click()
+    await button(dialog, 'Replace it with mine').click()
+    await button(dialog, 'Publish to the class').click(PROOF)
+    await expect(dialog).toContainText('Edition 3 is published')
+    await instructor.keyboard.press('Escape')
+  })
+
+  await test.step('publishing another draft’s upload does not make this draft up to date', async () => {
+    const dialog = instructor.getByRole('dialog')
+    const folder = helloFolder({}, {}, '01-own-lessons/01-no-ghost-writes')
+    await asUser(instructor, 'POST', `/api/classes/${id}/uploads`, { folder, basedOn: 3 })
+    await instructor.reload()
+    await button(instructor, 'Publish').click()
+    await expect(dialog).toContainText('That upload comes from another draft.')
+    await button(dialog, 'Continue with it').click()
+    await button(dialog, 'Publish to the class').click(PROOF)
+    await expect(dialog).toContainText('Edition 4 is published')
+    await instructor.reload()
+    await button(instructor, 'Publish').click()
+    await expect(dialog).toContainText('your draft lacks that change')
+  })
 })

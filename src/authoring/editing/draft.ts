@@ -1,6 +1,7 @@
 import * as z from 'zod/mini'
 import { textOf, type Files } from '../../contract/files.ts'
-import { LESSON_ID, publishedSchema, type LessonFolder } from '../../contract/lesson-folder.ts'
+import { LESSON_ID, publishedSchema, type LessonFolder, type Published } from '../../contract/lesson-folder.ts'
+import { WITHHELD } from '../../contract/withheld.ts'
 import { readFront } from '../../course/lesson/frontmatter.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
 import { slug } from '../../course/lesson/slug.ts'
@@ -9,13 +10,15 @@ import { slug } from '../../course/lesson/slug.ts'
  * [AU4] A draft is a lesson's folder, byte for byte, with two additions: its withheld checks, which on disk lie
  * elsewhere, and a note of where the lesson belongs.
  */
-export const WITHHELD = 'withheld-checks'
 export const NOTE = '.draft.json'
 
 const noteSchema = z.object({
   /** Until the folder is named or published, its name follows the lesson's title. */
   id: z.optional(z.string().check(z.regex(LESSON_ID))),
-  published: z.optional(publishedSchema),
+  /** One for each class, the latest first. */
+  published: z.optional(z.array(publishedSchema)),
+  /** The last upload that was made from this draft. */
+  upload: z.optional(z.string()),
 })
 export type DraftNote = z.infer<typeof noteSchema>
 
@@ -26,6 +29,17 @@ export function noteOf(draft: Files): DraftNote {
     return {}
   }
 }
+
+/** Returns the edit after which a draft continues this edition of a class. */
+export function continuing(draft: Files, edition: Published): Files {
+  const others = noteOf(draft).published?.filter(({ classId }) => classId !== edition.classId) ?? []
+  return withNote(draft, { id: edition.lesson, published: [edition, ...others] })
+}
+
+/** Returns the edit that changes a part of the note. */
+export const withNote = (draft: Files, change: DraftNote): Files => ({
+  [NOTE]: JSON.stringify({ ...noteOf(draft), ...change }),
+})
 
 /** Returns undefined while the frontmatter has a mistake. */
 export const titleOf = (draft: Files): string | undefined =>

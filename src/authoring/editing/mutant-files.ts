@@ -37,6 +37,11 @@ function withDiff(solved: Files, diff: string): Files | null {
   }
 }
 
+export function fitsSolution(solved: Files, lesson: Files, name: string): boolean {
+  const diff = textOf(lesson, `mutants/${name}/${MUTANT_DIFF}`)
+  return diff === undefined || withDiff(solved, diff) !== null
+}
+
 /** Returns the project as a mutant leaves it. A diff that does not fit is left out; the lesson reports it. */
 export function mutated(solved: Files, lesson: Files, name: string): Files {
   const { [MUTANT_YAML]: _yaml, [MUTANT_DIFF]: diff, ...whole } = filesUnder(lesson, `mutants/${name}`)

@@ -1,22 +1,27 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { applyEdits, textOf, type Files } from '../../contract/files.ts'
 import { checksIn, servicesIn } from '../../contract/folder.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
+import { filesUnder } from '../../course/lesson/overlay.ts'
 import { withRequest } from '../recording/into-text.ts'
 import { newLessonFiles } from '../skeleton.ts'
 import { draftOf, under } from './draft.ts'
 import { withEntry, withoutKeys } from './edit-text.ts'
-import { followingYaml } from './mutant-files.ts'
+import { followingYaml, MUTANT_YAML, mutantEdits, mutated } from './mutant-files.ts'
 import { lockIn } from './view.ts'
 
 const asDraft = (files: Files): Files => draftOf({ files, withheld: {} })
 
-/** The lesson of `faultline new lesson`, which passes as it stands. */
-export const exampleDraft = (title: string): Files =>
-  asDraft({
+/** The lesson of `faultline new lesson`, which passes as it stands. Its mutant is a diff, which follows the solution. */
+export function exampleDraft(title: string): Files {
+  const [name, check] = ['greets-nobody', 'test_says_hello']
+  const given = {
     ...newLessonFiles(title),
-    'mutants/greets-nobody/mutant.yaml': followingYaml('test_says_hello', 'The body must be'),
-  })
+    [`mutants/${name}/${MUTANT_YAML}`]: followingYaml(check, 'The body must be'),
+  }
+  const solved = filesUnder(given, 'solution')
+  return asDraft(applyEdits(given, mutantEdits(given, name, solved, mutated(solved, given, name), check)))
+}
 
 /** A copy is a new lesson: nobody has passed it, or the lesson that it was split from. */
 export const copyDraft = (files: Files): Files =>
@@ -28,9 +33,9 @@ interface Project extends Pick<Lesson, 'title' | 'requests' | 'faults'> {
   program: string
 }
 
-/** [AU4] The project becomes both the starter and the solution. The author then makes them differ. */
+/** [AU4] The project becomes both the starter and the solution. The author then makes them differ. Learners do not get its README. */
 export function projectDraft({ title, files, requests, faults, program }: Project): Files {
-  const { 'README.md': _readme, [PACKAGE_LOCK]: _lock, ...start } = servicesIn(files)
+  const { 'README.md': readme, [PACKAGE_LOCK]: _lock, ...start } = servicesIn(files)
   const text = `---
 title: ${JSON.stringify(title)}
 summary: Say in one sentence what the learner builds.
@@ -50,6 +55,7 @@ Say what the system does, and what goes wrong.
 `
   return asDraft({
     'lesson.md': faults.reduce((source, one) => withEntry(source, 'faults', one), requests.reduce(withRequest, text)),
+    ...(readme !== undefined && { 'README.md': readme }),
     ...under('start', start),
     ...under('solution', { [program]: files[program] ?? '' }),
     ...checksIn(files),

@@ -5,8 +5,9 @@ import { drawIn, filesWith, variantsOf } from '../../course/lesson/draw-variants
 import { MUTANT_DIFF } from '../../course/lesson/mutants.ts'
 import { filesUnder, overlay } from '../../course/lesson/overlay.ts'
 import { asRead } from '../../course/lesson/untrusted/read-folder.ts'
-import { NOTE, WITHHELD } from './draft.ts'
-import { MUTANT_YAML, mutantEdits, mutated } from './mutant-files.ts'
+import { NOTE } from './draft.ts'
+import { WITHHELD } from '../../contract/withheld.ts'
+import { fitsSolution, MUTANT_YAML, mutantEdits, mutated } from './mutant-files.ts'
 
 /** The version of the services that the author edits and runs. */
 export type Focus = { kind: 'starter' | 'solution' } | { kind: 'mutant'; name: string }
@@ -74,6 +75,14 @@ export function viewOf(draft: Files, focus: Focus, ground: Ground): Files {
     return path !== NOTE && ownPathOf(shown, focus) === path ? [[shown, file] as const] : []
   })
   return Object.fromEntries([...project, ...own])
+}
+
+/** [AU5] Says why edits of a view cannot be kept, or returns ''. They would replace a diff that the view cannot show. */
+export function refusalOf(draft: Files, focus: Focus, ground: Ground, edits: FileEdits): string {
+  if (focus.kind !== 'mutant' || Object.keys(edits).every((path) => ownPathOf(path, focus))) return ''
+  return fitsSolution(asRead(projectOf(draft, { kind: 'solution' }, ground)), asRead(draft), focus.name)
+    ? ''
+    : `This wrong solution no longer fits the solution. Correct its ${MUTANT_DIFF}, or delete that file and make the mistake again.`
 }
 
 /** [AU5] Turns edits of a view into edits of the draft. Each goes into the layer in view. */

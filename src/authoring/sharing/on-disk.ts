@@ -1,6 +1,6 @@
 import type { Files } from '../../contract/files.ts'
 import { LESSON_ID, type LessonFolder } from '../../contract/lesson-folder.ts'
-import { filesUnder } from '../../course/lesson/overlay.ts'
+import { filesUnder, overlay } from '../../course/lesson/overlay.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { under } from '../editing/draft.ts'
 
@@ -27,18 +27,24 @@ export function lessonsAmong(paths: readonly string[]): string[] {
     .sort()
 }
 
-const withheldOf = (place: string): string =>
-  `${place.replace(/(lessons\/[^/]+\/)?[^/]*$/, '')}${WITHHELD_FOLDER}/${place.split('/').at(-1)}`
+/** Grading finds a lesson's withheld checks under its name, with or without its part. */
+function withheldOf(place: string): string[] {
+  const top = `${place.replace(/(lessons\/[^/]+\/)?[^/]*$/, '')}${WITHHELD_FOLDER}`
+  return [1, 2].map((names) => [top, ...place.split('/').slice(-names)].join('/'))
+}
 
 /** Whether a path belongs to the lesson in the folder `place`. */
 export const isOfLesson = (place: string, path: string): boolean =>
-  place === '' || path.startsWith(`${place}/`) || path.startsWith(`${withheldOf(place)}/checks/`)
+  place === '' ||
+  path.startsWith(`${place}/`) ||
+  withheldOf(place).some((folder) => path.startsWith(`${folder}/checks/`))
 
 /** [AU10] Takes the lesson in the folder `place` out of these files. `name` is that of their zip or top folder. */
 export function lessonAt(place: string, files: Files, name: string): LessonFolder {
   if (place === '') return { id: idOf('', name), files, withheld: {} }
   const [part = '', own = ''] = ['', ...place.split('/')].slice(-2)
-  return { id: idOf(part, own), files: filesUnder(files, place), withheld: filesUnder(files, withheldOf(place)) }
+  const withheld = overlay({}, ...withheldOf(place).map((folder) => filesUnder(files, folder)))
+  return { id: idOf(part, own), files: filesUnder(files, place), withheld }
 }
 
 function idOf(part: string, name: string): string {

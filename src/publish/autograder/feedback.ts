@@ -1,6 +1,6 @@
 import { failureText } from '../../contract/failure-text.ts'
 import { plural } from '../../lib/plural.ts'
-import { WITHHELD_CHECKS } from '../../grading/grading-yaml.ts'
+import { WITHHELD_CHECKS } from '../../contract/withheld.ts'
 import { plain } from '../../lib/terminal-text.ts'
 import type { Check, Grade } from './outcome.ts'
 

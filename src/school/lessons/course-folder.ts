@@ -4,7 +4,7 @@ import { contentOf, type Files } from '../../contract/files.ts'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import { readCourse } from '../../course/lesson/course.ts'
 import { readFiles } from '../../course/lesson/load.ts'
-import { pathInWithheldFolder } from '../../grading/grading-yaml.ts'
+import { pathInWithheldFolder } from '../../contract/withheld.ts'
 import type { SchoolCourse } from '../course/school-course.ts'
 import { HttpError } from '../http/route.ts'
 

@@ -1,6 +1,6 @@
 import { editionOfLesson } from '../../contract/earlier-editions.ts'
 import type { EarlierEdition } from '../../contract/lesson.ts'
-import { WITHHELD_CHECKS } from '../../grading/grading-yaml.ts'
+import { WITHHELD_CHECKS } from '../../contract/withheld.ts'
 import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
 import { wholeOf } from './class-view.ts'

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { editionOfLesson } from '../../contract/earlier-editions.ts'
-import { textOf, textsOf, type Files } from '../../contract/files.ts'
+import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import type { EarlierEdition, Lesson, LoadedLesson } from '../../contract/lesson.ts'
@@ -8,13 +8,13 @@ import type { ShownLesson } from '../../contract/school-lessons.ts'
 import { BUILT_IN } from '../../course/lesson/built-in.ts'
 import { textOfCourse } from '../../course/lesson/course-text.ts'
 import { readCourse, type Course } from '../../course/lesson/course.ts'
-import { filesWith } from '../../course/lesson/draw-variants.ts'
 import { readFront } from '../../course/lesson/frontmatter.ts'
 import { inCourseWith } from '../../course/lesson/guards.ts'
 import { withoutSolution } from '../../course/lesson/hide-solutions.ts'
 import { readFiles, readTemplates, targetsOf } from '../../course/lesson/load.ts'
+import { fileProblem } from '../../course/lesson/untrusted/limits.ts'
 import { asRead, readUntrusted, type UntrustedLesson } from '../../course/lesson/untrusted/read-folder.ts'
-import { WITHHELD_CHECKS, withheldPathOf } from '../../grading/grading-yaml.ts'
+import { withheldChecksOf } from '../../course/lesson/untrusted/withheld.ts'
 import { LIMITS } from '../limits.ts'
 import type { Built } from './tables.ts'
 
@@ -38,28 +38,20 @@ export interface ReadUpload {
   asEarlier: EarlierEdition[]
 }
 
-const problem = (file: string, message: string, help: string): SourceProblem => ({
-  file,
-  line: 1,
-  key: '',
-  message,
-  help,
-})
+const OF_SITTING = fileProblem('lesson.md', 'a drill or an exam needs its course', 'Change it in the course’s folder.')
 
 /** [SC107] Reads an upload with the parser of every lesson. It reads only the course's files from disk, and runs no code. */
 export async function readUpload(given: UploadToRead): Promise<ReadUpload | { problems: SourceProblem[] }> {
   const course = readCourse(given.course)
   const { worldOf, ...loaded } = await parsed(given, course)
-  const problems = [...loaded.problems]
-  const withheld = asRead(given.folder.withheld, problems)
-  problems.push(...refusalsOf(loaded.lesson, withheld))
+  const problems = [...loaded.problems, ...(loaded.lesson.sitting ? [OF_SITTING] : [])]
   if (problems.length > 0) return { problems }
 
   const all = loaded.variants ?? [loaded]
-  const variants = all.map(({ lesson, mutants, drawn }) => {
-    const more = Object.entries(textsOf(drawn ? filesWith(withheld, drawn) : withheld))
-    const checks = { ...lesson.checks, ...Object.fromEntries(more.map(([file, text]) => [withheldPathOf(file), text])) }
-    return { lesson: { ...lesson, checks, prose: [] }, mistakes: mutants.map(({ overlay }) => overlay) }
+  const withheld = asRead(given.folder.withheld)
+  const variants = all.map((one) => {
+    const checks = { ...one.lesson.checks, ...withheldChecksOf(one, withheld) }
+    return { lesson: { ...one.lesson, checks, prose: [] }, mistakes: one.mutants.map(({ overlay }) => overlay) }
   })
   const stored = {
     built: { variants, ...(worldOf !== undefined && { worldOf }) },
@@ -68,7 +60,7 @@ export async function readUpload(given: UploadToRead): Promise<ReadUpload | { pr
   }
   if (JSON.stringify(stored).length <= LIMITS.builtLesson) return { loaded, ...stored }
   const message = `with its variants, mutants and pictures written out, it has more than ${LIMITS.builtLesson / 1e6} MB`
-  return { problems: [problem('lesson.md', message, 'Make its largest files smaller, or draw fewer variants.')] }
+  return { problems: [fileProblem('lesson.md', message, 'Make its largest files smaller, or draw fewer variants.')] }
 }
 
 async function parsed(
@@ -102,19 +94,6 @@ async function parsed(
     return inCourseWith(corrects.hasGuards, { ...rest, lesson: { ...lesson, title } })
   }
   return { ...loaded, ...asInCourse(loaded), ...(loaded.variants && { variants: loaded.variants.map(asInCourse) }) }
-}
-
-function refusalsOf({ sitting, checks }: Lesson, withheld: Files): SourceProblem[] {
-  const ofSitting = problem('lesson.md', 'a drill or an exam needs its course', 'Change it in the course’s folder.')
-  return [
-    ...(sitting ? [ofSitting] : []),
-    ...Object.keys(checks)
-      .filter((file) => file.startsWith(WITHHELD_CHECKS))
-      .map((file) => problem(file, 'learners would get this file', 'Make it one of the withheld checks.')),
-    ...Object.keys(withheld)
-      .filter((file) => !/^checks\/.+\.py$/.test(file) || typeof withheld[file] !== 'string')
-      .map((file) => problem(file, 'only checks can be withheld', 'Name it checks/test_NAME.py, or remove it.')),
-  ]
 }
 
 /** As a site without solutions has it. */

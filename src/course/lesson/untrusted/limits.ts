@@ -11,7 +11,8 @@ const inUnits = (bytes: number): string =>
 /** A part of a path that means the same on every system, and that stays inside the folder. */
 const NAME = /^(?!\.+$|__proto__$)[^\p{Cc}\\/:*?"<>|]{1,120}$/u
 
-const problem = (file: string, message: string, help: string): SourceProblem => ({
+/** A problem of a whole file, and not of one of its lines. */
+export const fileProblem = (file: string, message: string, help: string): SourceProblem => ({
   file,
   line: 1,
   key: '',
@@ -24,15 +25,15 @@ export function beyondLimits({ files, withheld }: LessonFolder): SourceProblem[]
   const all = [...Object.entries(files), ...Object.entries(withheld)]
   if (all.length > LESSON_LIMITS.files) {
     const message = `the lesson has ${all.length} files, and may have ${LESSON_LIMITS.files}`
-    return [problem('lesson.md', message, 'Leave out what it does not need, such as .venv/ or node_modules/.')]
+    return [fileProblem('lesson.md', message, 'Leave out what it does not need, such as .venv/ or node_modules/.')]
   }
   const pictures = imagesIn(files)
   const sizes = all.map(([path, file]) => ({ path, bytes: bytesIn(file) }))
   const found = sizes.flatMap(({ path, bytes }) => {
     if (!path.split('/').every((name) => NAME.test(name)))
-      return problem(path, 'a file cannot have this name on every system', 'Use letters, digits, dots and hyphens.')
+      return fileProblem(path, 'a file cannot have this name on every system', 'Use letters, digits, dots and hyphens.')
     const over = (what: string, most: number, help: string): SourceProblem[] =>
-      bytes > most ? [problem(path, `${what} has ${inUnits(bytes)}, and may have ${inUnits(most)}`, help)] : []
+      bytes > most ? [fileProblem(path, `${what} has ${inUnits(bytes)}, and may have ${inUnits(most)}`, help)] : []
     if (path === 'lesson.md') return over('the text', LESSON_LIMITS.text, 'Split the lesson in two.')
     return Object.hasOwn(pictures, path)
       ? over('the picture', LESSON_LIMITS.picture, 'Crop it, or save it as WebP.')
@@ -42,5 +43,5 @@ export function beyondLimits({ files, withheld }: LessonFolder): SourceProblem[]
   if (total <= LESSON_LIMITS.bytes) return found
   const largest = sizes.reduce((a, b) => (b.bytes > a.bytes ? b : a))
   const message = `the lesson has ${inUnits(total)}, and may have ${inUnits(LESSON_LIMITS.bytes)}`
-  return [...found, problem(largest.path, message, `This is its largest file, with ${inUnits(largest.bytes)}.`)]
+  return [...found, fileProblem(largest.path, message, `This is its largest file, with ${inUnits(largest.bytes)}.`)]
 }

@@ -11,6 +11,7 @@ import { parseVariants } from '../parse-variants.ts'
 import { readInto } from '../read-file.ts'
 import { beyondLimits } from './limits.ts'
 import { unsafeMarkupIn } from './markup.ts'
+import { misplacedWithheld } from './withheld.ts'
 
 /** What a lesson that is not on disk can refer to. */
 export interface Surroundings extends LessonTargets {
@@ -49,6 +50,7 @@ export async function readUntrusted(folder: LessonFolder, around: Surroundings):
   const tooLarge = beyondLimits(folder)
   const refused = [...tooLarge]
   const files = tooLarge.length > 0 ? {} : asRead(folder.files, refused)
+  if (tooLarge.length === 0) refused.push(...misplacedWithheld(files, asRead(folder.withheld, refused)))
   const find = async (place: string) => {
     const theirs = await filesOf?.(place)
     return theirs && { place, files: asRead(theirs) }

@@ -1,4 +1,4 @@
-import { draftOf, folderOf, NOTE, noteOf, titleOf } from '../../../authoring/editing/draft.ts'
+import { continuing, draftOf, folderOf, NOTE, noteOf, titleOf } from '../../../authoring/editing/draft.ts'
 import { editsOf, type Files } from '../../../contract/files.ts'
 import type { LeftOut } from '../../../contract/folder.ts'
 import type { LessonFolder, Published } from '../../../contract/lesson-folder.ts'
@@ -52,7 +52,7 @@ export function createAuthoring(app: AppStores, ports: StorePorts, listUpload: A
     ports: { ...ports, ...ports.ofProjects },
     async library(draft = {}) {
       library ??= await loadLibrary(app.cards)
-      const [{ school }, { published }] = [app, noteOf(draft)]
+      const [{ school }, published] = [app, noteOf(draft).published?.[0]]
       if (!school || !published) return library
       const ofClass = async (id: string) => (await editionToCorrect(school, published.classId, id)).folder.files
       return { ...library, filesOf: once((id) => ofClass(id).catch(() => undefined)) }
@@ -61,20 +61,17 @@ export function createAuthoring(app: AppStores, ports: StorePorts, listUpload: A
     create,
     read,
     async draftOfEdition(folder, published) {
-      const [projects, edition] = [await app.projects(), draftOf(folder, { id: folder.id, published })]
-      const wanted = JSON.stringify(noteOf(edition).published)
+      const [projects, edition] = [await app.projects(), draftOf(folder, { id: folder.id, published: [published] })]
+      const isWanted = (one: Published): boolean =>
+        one.classId === published.classId && one.lesson === published.lesson && one.edition === published.edition
       for (const card of await drafts()) {
         const files = await read(card.id)
-        const own = noteOf(files).published
-        if (JSON.stringify(own) === wanted) return card.id
         // It may have been published from the class's page, of which the draft knows nothing.
-        const isOfClass = own === undefined || own.classId === published.classId
-        if (
-          isOfClass &&
-          folderOf(files).id === folder.id &&
-          Object.keys(editsOf(files, edition)).every((path) => path === NOTE)
-        )
-          return projects.restore({ ...card, files: edition }).then(() => card.id)
+        const isSame = Object.keys(editsOf(files, edition)).every((path) => path === NOTE)
+        if (folderOf(files).id !== folder.id || !(isSame || noteOf(files).published?.some(isWanted))) continue
+        const note = continuing(files, published)
+        if (note[NOTE] !== files[NOTE]) await projects.restore({ ...card, files: { ...files, ...note } })
+        return card.id
       }
       return create(edition)
     },

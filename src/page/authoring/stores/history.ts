@@ -1,5 +1,6 @@
 import { NOTE } from '../../../authoring/editing/draft.ts'
 import { editsOf, textsOf, type FileEdits, type Files } from '../../../contract/files.ts'
+import { imagesIn } from '../../../course/lesson/images.ts'
 import type { StorePorts } from '../../stores/index.ts'
 import { mergeVersions } from '../../stores/versions/merge.ts'
 import type { Version } from '../../stores/versions/types.ts'
@@ -9,8 +10,10 @@ export const VERSION_MINUTES = 5
 
 /** Pictures and models would make each version large, and nobody edits them here. */
 export function versionedIn(draft: Files): Files {
-  const { [NOTE]: _note, ...texts } = textsOf(draft)
-  return texts
+  const pictures = imagesIn(draft)
+  return Object.fromEntries(
+    Object.entries(textsOf(draft)).filter(([path]) => path !== NOTE && !Object.hasOwn(pictures, path)),
+  )
 }
 
 export interface History {
@@ -19,6 +22,7 @@ export interface History {
   /** Makes the next edit keep a version, however recent the last one is. */
   mark(): void
   load(): Promise<Version[]>
+  beforeReplacing(draft: Files): Promise<void>
   /** Keeps the present draft, and returns the edits that turn it into the version. */
   leaveFor(version: Version, draft: Files): Promise<FileEdits>
 }
@@ -33,7 +37,9 @@ export function createHistory(draftId: string, ports: Pick<StorePorts, 'versionS
     const version = { at: (last = ports.now()), edits: versionedIn(draft), ...result }
     await (await ports.versionStorage()).update(draftId, (stored) => mergeVersions([version], stored))
   }
+  const beforeReplacing = (draft: Files) => keep(draft, { outcome: 'replaced', passed: 0, total: 0 })
   return {
+    beforeReplacing,
     beforeEdit(draft, proof) {
       if (ports.now() - last < VERSION_MINUTES * 60_000) return
       const rows = proof.status === 'done' ? proof.rows : []
@@ -44,7 +50,7 @@ export function createHistory(draftId: string, ports: Pick<StorePorts, 'versionS
     mark: () => void (last = -Infinity),
     load: async () => (await ports.versionStorage()).load(draftId),
     async leaveFor(version, draft) {
-      await keep(draft, { outcome: 'replaced', passed: 0, total: 0 })
+      await beforeReplacing(draft)
       return editsOf(versionedIn(draft), version.edits as Files)
     },
   }

@@ -1,8 +1,6 @@
 import { followingYaml, freeMutantName, MUTANT_YAML, mutantEdits } from '../../../authoring/editing/mutant-files.ts'
 import { firstCheckOf } from '../../../authoring/editing/view.ts'
-import type { Mutation } from '../../../authoring/mutate.ts'
-import { starterOf } from '../../../contract/milestones.ts'
-import { overlay } from '../../../course/lesson/overlay.ts'
+import type { Survivor } from './mutations.ts'
 import { focusOn } from './navigate.ts'
 import type { OpenDraft } from './open-draft.ts'
 
@@ -10,10 +8,9 @@ import type { OpenDraft } from './open-draft.ts'
 export const beginMutant = (draft: OpenDraft, mistake: string): void =>
   focusOn(draft, { kind: 'mutant', name: freeMutantName(draft.files.getState().files, mistake) })
 
-/** Keeps a wrong solution that `mutate` has found. */
-export async function keepMutation(draft: OpenDraft, { file, source, what, line }: Mutation): Promise<void> {
-  const { draft: files, loaded } = await draft.read()
-  const solved = overlay(starterOf(loaded.lesson), loaded.lesson.solution)
+/** Keeps a wrong solution that `mutate` has found. It has only that mistake, even if the solution has changed since. */
+export async function keepMutation(draft: OpenDraft, { file, source, what, line, solved }: Survivor): Promise<void> {
+  const { draft: files } = await draft.read()
   const name = freeMutantName(files, what)
   draft.write(mutantEdits(files, name, solved, { ...solved, [file]: source }, firstCheckOf(files)))
   draft.state.setState({ focus: { kind: 'mutant', name } })

@@ -4,6 +4,9 @@ import mutants from '../../../../python/authoring/mutants.py?raw'
 import program from '../../../../python/authoring/program.py?raw'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
 import { lineOf, testMutations, type Mutation } from '../../../authoring/mutate.ts'
+import type { Files } from '../../../contract/files.ts'
+import { starterOf } from '../../../contract/milestones.ts'
+import { overlay } from '../../../course/lesson/overlay.ts'
 import { reasonsOf } from './proof.ts'
 import type { Prover } from './prover.ts'
 import type { Reading } from './reading.ts'
@@ -16,8 +19,8 @@ const MUTATOR = {
 /** Fewer than `faultline mutate` tries, because the page has one sandbox for them. */
 const MOST_MUTATIONS = 50
 
-/** A wrong solution that passes, with its line before and after the mistake. */
-export type Survivor = Mutation & { right: string; wrong: string }
+/** A wrong solution that passes, with its line before and after the mistake, and the solution from which it was made. */
+export type Survivor = Mutation & { right: string; wrong: string; solved: Files }
 
 export interface MutationsState {
   status: 'idle' | 'running' | 'done'
@@ -55,6 +58,7 @@ export function createMutations(prover: Prover): StoreApi<MutationsState> {
         const { tried, survivors } = await testMutations({ ...host, inSandbox }, lesson, options)
         const shown = survivors.map((one) => ({
           ...one,
+          solved: overlay(starterOf(lesson), lesson.solution),
           right: lineOf(lesson.solution, one).trim(),
           wrong: lineOf({ [one.file]: one.source }, one).trim(),
         }))

@@ -111,7 +111,8 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     folder: files,
     view,
     write,
-    cameBack: (paths) => tell(`${paths.join(', ')}: this version now has the same as ${BELOW[view().focus.kind]}.`),
+    show: (wanted) => state.setState({ focus: wanted }),
+    tell,
   })
   let running: Files = {}
   const runFiles = (): Files => {
@@ -164,7 +165,12 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
       return lessonInView
     },
     ...{ id, files, state, library, prover, proof: proof.store, mutations, history, write, read },
-    ...{ workspace, autosave, run: own.run.store, checks: own.checks.store, ui: own.ui, breaks: own.breaks },
+    autosave: {
+      ...autosave,
+      // If the storage is full, the editor has said so already.
+      yieldToOther: () => history.beforeReplacing(draft()).then(autosave.yieldToOther, autosave.yieldToOther),
+    },
+    ...{ workspace, run: own.run.store, checks: own.checks.store, ui: own.ui, breaks: own.breaks },
     labFiles: runFiles,
     shared: null,
     folder: null,
@@ -198,5 +204,3 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     },
   }
 }
-
-const BELOW = { starter: 'the template', solution: 'the starter', mutant: 'the solution' }

@@ -1,17 +1,16 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { checkLesson, type CheckOptions } from '../../../authoring/check-lesson.ts'
 import { afterReport, withoutGoneChecks } from '../../../authoring/editing/bookkeeping.ts'
-import { WITHHELD } from '../../../authoring/editing/draft.ts'
+import { folderOf } from '../../../authoring/editing/draft.ts'
 import { followsResults } from '../../../authoring/editing/mutant-files.ts'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
 import { proveLesson } from '../../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../../authoring/variant-report.ts'
-import { namesOfChecks } from '../../../contract/check-names.ts'
-import { textsOf, type FileEdits } from '../../../contract/files.ts'
+import type { FileEdits } from '../../../contract/files.ts'
 import type { LoadedLesson } from '../../../contract/lesson.ts'
 import { formatProblem, UsageError } from '../../../contract/usage-error.ts'
-import { filesUnder } from '../../../course/lesson/overlay.ts'
 import { asRead } from '../../../course/lesson/untrusted/read-folder.ts'
+import { withheldChecksOf } from '../../../course/lesson/untrusted/withheld.ts'
 import { messageOf } from '../../../lib/error-message.ts'
 import type { Timers } from '../../stores/ports.ts'
 import type { Prover } from './prover.ts'
@@ -59,21 +58,15 @@ function runnable(loaded: LoadedLesson): LoadedLesson {
   }
 }
 
-/** Runs further checks on the solution, beside the lesson's own files in checks/. */
+/** Runs further checks on the solution, beside the lesson's own files in checks/. `only` selects them, as pytest's -k does. */
 export async function onSolution(
   host: LessonHost,
   loaded: LoadedLesson,
   added: Record<string, string>,
-  options: CheckOptions,
+  options: CheckOptions & { only: string },
 ): Promise<VariantReport> {
   const lesson = { ...loaded.lesson, checks: { ...loaded.lesson.checks, ...added } }
-  const only = namesOfChecks(added).join(' or ')
-  const report = await checkLesson(
-    host,
-    { ...loaded, lesson, problems: [] },
-    { ...options, solution: true, only },
-    () => {},
-  )
+  const report = await checkLesson(host, { ...loaded, lesson, problems: [] }, { ...options, solution: true }, () => {})
   return report.variants[0]!
 }
 
@@ -144,11 +137,12 @@ export function createProof(
         drawn: () => (isFirstDraw = false),
       },
     )
-    const withheld = Object.entries(textsOf(asRead(filesUnder(draft, WITHHELD))))
-    if (withheld.length > 0 && !loaded.lesson.sitting) {
-      const added = Object.fromEntries(withheld.map(([path, text]) => [`checks/withheld/${path}`, text]))
-      add({ ...(await onSolution(host, loaded, added, { run })), kind: 'withheld', name: '' })
-    }
+    const withheld = asRead(folderOf(draft).withheld)
+    if (Object.keys(withheld).length > 0 && !loaded.lesson.sitting)
+      for (const one of loaded.variants ?? [loaded]) {
+        const report = await onSolution(host, one, withheldChecksOf(one, withheld), { run, only: 'withheld' })
+        add({ ...report, kind: 'withheld', name: '' })
+      }
     return { broken }
   }
 

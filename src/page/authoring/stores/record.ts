@@ -1,5 +1,5 @@
 import type { Inserted } from '../../../authoring/editing/edit-text.ts'
-import { WITHHELD } from '../../../authoring/editing/draft.ts'
+import { WITHHELD } from '../../../contract/withheld.ts'
 import { checkNamesOf } from '../../../authoring/editing/view.ts'
 import { actsIn, type Act } from '../../../authoring/recording/acts.ts'
 import { fitCheck, type FittedCheck } from '../../../authoring/recording/fit-check.ts'
@@ -85,7 +85,7 @@ export async function addCheck(
   )
   const fitted = await fitCheck(acts, earlier, { ...about, name }, async (text) => {
     const added = { [`checks/test_${name}.py`]: text }
-    return (await onSolution(host, reading.loaded, added, { seeds: TRIAL_SEEDS })).ok
+    return (await onSolution(host, reading.loaded, added, { seeds: TRIAL_SEEDS, only: `test_${name}` })).ok
   })
   signal.throwIfAborted()
   if (!fitted.passes && !isForced) return fitted

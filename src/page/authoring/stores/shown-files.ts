@@ -1,15 +1,24 @@
-import { viewOf, writtenBack, type Focus, type Ground } from '../../../authoring/editing/view.ts'
+import {
+  isSameFocus,
+  refusalOf,
+  viewOf,
+  writtenBack,
+  type Focus,
+  type Ground,
+} from '../../../authoring/editing/view.ts'
 import { editsOf, type FileEdits, type Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { createWorkspace, type WorkspaceStore } from '../../stores/workspace.ts'
+import { createWorkspace, type Loss, type WorkspaceStore } from '../../stores/workspace.ts'
 
 interface Source {
   folder: WorkspaceStore
   view(): { focus: Focus; ground: Ground }
   write(edits: FileEdits): void
-  /** Is told of files that the author has deleted, but that a layer below still provides. */
-  cameBack(paths: string[]): void
+  show(focus: Focus): void
+  tell(text: string): void
 }
+
+const BELOW = { starter: 'the template', solution: 'the starter', mutant: 'the solution' }
 
 /**
  * [AU5] Returns the workspace that the editor shows of a draft. Its edits go into the draft's folder at once, and
@@ -17,7 +26,7 @@ interface Source {
  */
 export function showFiles(
   lesson: Lesson,
-  { folder, view, write, cameBack }: Source,
+  { folder, view, write, show, tell }: Source,
 ): { workspace: WorkspaceStore; refresh(): void } {
   const present = (): Files => viewOf(folder.getState().files, view().focus, view().ground)
   let shown = present()
@@ -41,14 +50,29 @@ export function showFiles(
     })
   }
 
-  workspace.subscribe(({ files }) => {
+  // Undo returns to the version in which the files were lost, so that the solution's text never lands in the starter.
+  const lostIn = new WeakMap<Loss, Focus>()
+  const { bringBack } = workspace.getState()
+  workspace.setState({
+    bringBack(loss) {
+      const focus = lostIn.get(loss)!
+      if (!isSameFocus(focus, view().focus)) show(focus)
+      return bringBack(loss)
+    },
+  })
+
+  workspace.subscribe(({ files, lost }) => {
+    const [{ focus, ground }, draft] = [view(), folder.getState().files]
+    for (const loss of lost) if (!lostIn.has(loss)) lostIn.set(loss, focus)
     if (files === shown) return
     const edits = editsOf(shown, files)
     shown = files
-    write(writtenBack(folder.getState().files, view().focus, view().ground, edits))
+    const refusal = refusalOf(draft, focus, ground, edits)
+    if (refusal === '') write(writtenBack(draft, focus, ground, edits))
     refresh()
     const back = Object.keys(edits).filter((path) => edits[path] === null && Object.hasOwn(shown, path))
-    if (back.length > 0) cameBack(back)
+    if (refusal !== '') tell(refusal)
+    else if (back.length > 0) tell(`${back.join(', ')}: this version now has the same as ${BELOW[focus.kind]}.`)
   })
   refresh()
   return { workspace, refresh }

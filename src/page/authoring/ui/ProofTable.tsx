@@ -1,6 +1,6 @@
 import { LoaderCircle, Pause, Play } from 'lucide-react'
 import { useStore } from 'zustand/react'
-import { WITHHELD } from '../../../authoring/editing/draft.ts'
+import { WITHHELD } from '../../../contract/withheld.ts'
 import { followsResults } from '../../../authoring/editing/mutant-files.ts'
 import { checkNamesOf } from '../../../authoring/editing/view.ts'
 import type { Files } from '../../../contract/files.ts'

@@ -1,11 +1,11 @@
 import { Download, Link2 } from 'lucide-react'
 import { lazy, Suspense, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand/react'
-import { folderOf, NOTE, noteOf } from '../../../authoring/editing/draft.ts'
+import { continuing, folderOf, noteOf, withNote } from '../../../authoring/editing/draft.ts'
 import { forLearners } from '../../../authoring/sharing/for-learners.ts'
 import { writeLessonLink } from '../../../authoring/sharing/link.ts'
 import type { SourceProblem } from '../../../contract/lab.ts'
-import { LESSON_ID, type LessonFolder, type Published } from '../../../contract/lesson-folder.ts'
+import { LESSON_ID, type LessonFolder } from '../../../contract/lesson-folder.ts'
 import { formatProblem } from '../../../contract/usage-error.ts'
 import { shortName } from '../../../course/lesson/lesson-names.ts'
 import { readUntrusted } from '../../../course/lesson/untrusted/read-folder.ts'
@@ -29,8 +29,8 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
   const folder = useMemo(() => folderOf(files), [files])
   const isSound = useDraftState(({ reading }) => reading.loaded.problems.length === 0)
   const status = useStore(draft.proof, (proof) => (isSound && isProved(proof) ? 'proved' : proof.status))
-  const onPublished = (published: Published) =>
-    void draft.write({ [NOTE]: JSON.stringify({ id: published.lesson, published }) })
+  const { published = [], upload } = noteOf(files)
+  const present = () => draft.files.getState().files
   return (
     <Dialog title="Publish" isOpen onClose={onClose} size="md">
       <div className={styles.form}>
@@ -49,8 +49,10 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
               <PublishLesson
                 key={folder.id}
                 folder={folder}
-                published={noteOf(files).published}
-                onPublished={onPublished}
+                published={published}
+                ownUpload={upload}
+                onUploaded={(id) => void draft.write(withNote(present(), { upload: id }))}
+                onPublished={(edition) => void draft.write(continuing(present(), edition))}
               />
             </Suspense>
           </section>
@@ -79,8 +81,7 @@ function FolderName({ id }: { id: string }) {
   const [typed, setTyped] = useState(id)
   const rename = (text: string) => {
     setTyped(text)
-    if (LESSON_ID.test(text.trim()))
-      write({ [NOTE]: JSON.stringify({ ...noteOf(files.getState().files), id: text.trim() }) })
+    if (LESSON_ID.test(text.trim())) write(withNote(files.getState().files, { id: text.trim() }))
   }
   return (
     <details className={styles.folder}>

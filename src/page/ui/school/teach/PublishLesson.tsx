@@ -14,7 +14,11 @@ import { timeText } from './times.ts'
 
 interface PublishProps {
   folder: LessonFolder
-  published: Published | undefined
+  /** The editions that the draft continues, the latest first. */
+  published: readonly Published[]
+  /** The last upload that was made from the draft. */
+  ownUpload: string | undefined
+  onUploaded(id: string): void
   onPublished(published: Published): void
 }
 
@@ -22,7 +26,7 @@ interface PublishProps {
 export default function PublishLesson(props: PublishProps) {
   const [account, present] = [useAccount(), usePresentClass()]
   const taught = account?.classes.filter(({ role }) => role === 'instructor') ?? []
-  const [chosen, setChosen] = useState(props.published?.classId ?? present?.id)
+  const [chosen, setChosen] = useState(props.published[0]?.classId ?? present?.id)
   const inClass = taught.find(({ id }) => id === chosen) ?? taught[0]
   if (account === null)
     return (
@@ -55,7 +59,8 @@ export default function PublishLesson(props: PublishProps) {
   )
 }
 
-function ToClass({ folder, published, onPublished, classId, name }: PublishProps & { classId: string; name: string }) {
+function ToClass(props: PublishProps & { classId: string; name: string }) {
+  const { folder, published, ownUpload, onUploaded, onPublished, classId, name } = props
   const school = useSchool()
   const path = `/api/classes/${classId}`
   const { data: list, problem, reload } = useResource<ClassLessons>(`${path}/lessons`)
@@ -66,14 +71,19 @@ function ToClass({ folder, published, onPublished, classId, name }: PublishProps
       <Publishing
         classId={classId}
         upload={upload}
-        onPublished={(edition) => onPublished({ classId, lesson: folder.id, edition })}
+        // Another draft's upload has changes that this one lacks.
+        onPublished={(edition) => upload.id === ownUpload && onPublished({ classId, lesson: folder.id, edition })}
         onDiscarded={() => (setUpload(undefined), reload())}
       />
     )
   const current = list.lessons.find(({ id }) => id === folder.id)
-  const basedOn = published?.classId === classId && published.lesson === folder.id ? published.edition : null
+  const basedOn = published.find((one) => one.classId === classId && one.lesson === folder.id)?.edition ?? null
+  const follow = (made: Upload): void => {
+    onUploaded(made.id)
+    setUpload(made)
+  }
   const send = (base: number | null) =>
-    school.request<Upload>('POST', `${path}/uploads`, { folder, basedOn: base }).then(setUpload, (error: unknown) => {
+    school.request<Upload>('POST', `${path}/uploads`, { folder, basedOn: base }).then(follow, (error: unknown) => {
       if (!(error instanceof SchoolError) || error.status !== 409) throw error
       reload()
     })
@@ -88,7 +98,8 @@ function ToClass({ folder, published, onPublished, classId, name }: PublishProps
       </p>
       {waiting && (
         <p>
-          An upload of this lesson from {timeText(waiting.at)} is not published yet. It lacks any later edits.{' '}
+          {waiting.by ?? 'Somebody'} uploaded this lesson on {timeText(waiting.at)}, and it is not published yet.{' '}
+          {waiting.id === ownUpload ? 'It lacks any later edits.' : 'That upload comes from another draft.'}{' '}
           <Button size="sm" onPress={() => setUpload(waiting)}>
             Continue with it
           </Button>
