@@ -10,7 +10,9 @@ import { patched, PatchError } from '../course/diff/apply-diff.ts'
 import type { LessonFiles } from './lesson-host.ts'
 
 /** Lines of context to try. With few, a diff survives more changes of the solution; but they have to be unique. */
-const CONTEXTS = [2, 3, 5, 8, 13, 21]
+const CONTEXTS = [0, 1, 2, 3, 5, 8, 13, 21]
+/** The least context for a diff that people read and maintain as text. */
+const READABLE = 2
 /** The line that starts a function or a class, or a top-level key. */
 const HEADING = /^[A-Za-z_]/
 
@@ -34,7 +36,7 @@ export async function rewriteMutantsAsDiffs(
     const diffs = Object.keys(own).flatMap((path) => {
       const [before, after] = [textOf(solved, path), textOf(own, path)]
       if (before === undefined || after === undefined) return []
-      const diff = shortestDiff(path, before, after, (tried) =>
+      const diff = shortestDiff(path, before, after, READABLE, (tried) =>
         (loaded.variants ?? [loaded]).every((variant) => reproduces(variant, name, path, tried)),
       )
       return diff === undefined ? [] : [{ path, diff }]
@@ -53,9 +55,10 @@ export function shortestDiff(
   path: string,
   before: string,
   after: string,
+  leastContext: number,
   fits: (diff: string) => boolean,
 ): string | undefined {
-  const context = CONTEXTS.find((lines) => fits(unifiedDiff(path, before, after, lines)))
+  const context = CONTEXTS.find((lines) => lines >= leastContext && fits(unifiedDiff(path, before, after, lines)))
   const diff = context === undefined ? undefined : unifiedDiff(path, before, after, context)
   return diff !== undefined && diff.length > after.length && after.length > 1000 ? undefined : diff
 }

@@ -88,7 +88,9 @@ describe('[AU5] a view', () => {
   })
 
   it('of the example’s wrong solution follows the solution', () => {
-    const draft = edited(EXAMPLE, SOLUTION!, { [MAIN]: `${shown(EXAMPLE, SOLUTION!)}# More.\n` })
+    const draft = edited(EXAMPLE, SOLUTION!, {
+      [MAIN]: `${shown(EXAMPLE, SOLUTION!).replace('hello()', 'greet()')}# More.\n`,
+    })
     expect(shown(draft, { kind: 'mutant', name: 'greets-nobody' })).toMatch(/\{"hello": ""\}\n# More/)
   })
 

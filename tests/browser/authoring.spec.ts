@@ -262,6 +262,7 @@ test('[AU12] a learner downloads none of the editor, not even to work offline', 
   const scripts: Promise<string>[] = []
   page.on('response', (response) => void (response.url().endsWith('.js') && scripts.push(response.text())))
   await openLesson(page)
+  page.removeAllListeners('response')
   const worker = await (await request.get('service-worker.js')).text()
   const { files, later } = JSON.parse(/^self\.page=(.*);$/m.exec(worker)![1]!) as { files: string[]; later: string[] }
   expect([...files, ...later].filter((file) => file.startsWith('authoring/'))).toEqual([])

@@ -56,10 +56,11 @@ export function mutantEdits(draft: Files, name: string, solved: Files, wrong: Fi
   for (const [path, file] of Object.entries(editsOf(solved, wrong))) {
     if (file === null) continue
     const before = textOf(solved, path)
+    // Without context, it still fits after the author has edited the lines around it.
     const diff =
       before === undefined || typeof file !== 'string'
         ? undefined
-        : shortestDiff(path, before, file, (tried) => withDiff(solved, tried)?.[path] === file)
+        : shortestDiff(path, before, file, 0, (tried) => withDiff(solved, tried)?.[path] === file)
     if (diff === undefined) next[path] = file
     else diffs += diff
   }
