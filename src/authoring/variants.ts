@@ -6,7 +6,7 @@ import { readLab } from '../lab/read-lab.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import type { LessonFiles } from './lesson-host.ts'
-import { checksOfSteps, codingSteps } from '../course/diff/coding-steps.ts'
+import { checksOfSteps, codingSteps, type CodingStep } from '../course/diff/coding-steps.ts'
 import { stepDiffOf } from '../course/lesson/step-diffs.ts'
 
 /** One version of a lesson's files, and the expected results of its checks. */
@@ -31,7 +31,7 @@ export interface Variant {
 interface StepProof {
   /** The checks that must pass, or null for all. */
   passes: string[] | null
-  /** The next step that changes the code. One of its checks must still fail. */
+  /** The next step that asks for code. One of its checks must still fail. */
   next?: { title: string; checks: string[] }
 }
 
@@ -74,9 +74,13 @@ export function variantsOf(
 
 function stepPlans(lesson: Lesson): Plan[] {
   const steps = codingSteps(lesson)
+  // If such a step has nothing left to change, it is done before the learner reads it.
+  const isOnlyCode = ({ id, checks }: CodingStep): boolean =>
+    checks !== null && lesson.steps!.find((step) => step.id === id)!.when.every(({ on }) => on === 'check')
   return steps.flatMap(({ id, after, hasDiff }, i) => {
     if (!hasDiff) return []
-    const next = steps.find((later, j) => j > i && later.before !== later.after)
+    const later = steps.slice(i + 1)
+    const next = later.find(({ before, after: changed }) => before !== changed) ?? later.slice(0, 1).find(isOnlyCode)
     const passes = checksOfSteps(next ? steps.slice(0, steps.indexOf(next)) : steps)
     const step = { passes, ...(next?.checks?.length ? { next: { title: next.title, checks: next.checks } } : {}) }
     return [{ kind: 'step', name: id, layers: { [`${stepDiffOf(id)}: `]: after }, fails: [], hint: '', step }]
