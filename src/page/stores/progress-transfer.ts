@@ -7,7 +7,7 @@ import type { Restored } from './backup/types.ts'
 import type { LessonCard } from './contract.ts'
 import { draftIdOf } from './playground/ids.ts'
 import type { Projects } from './playground/types.ts'
-import type { StorePorts } from './ports.ts'
+import type { LessonProgress, StorePorts } from './ports.ts'
 import { readProgress, writeProgress, type ProgressFile } from './progress-file.ts'
 import type { ProgressStore } from './progress.ts'
 import type { SettingsStore } from './settings.ts'
@@ -63,11 +63,18 @@ export async function saveProgress(app: App, ports: StorePorts, warn: (problem: 
   return writeProgress(content, ports.now())
 }
 
+/** Merging changes the order of the keys. */
+const textOf = (progress: object = {}): string =>
+  JSON.stringify(Object.entries(progress).sort(([a], [b]) => (a < b ? -1 : 1)))
+
+const differsFrom = (byLesson: Readonly<Record<string, LessonProgress>>, one: LessonProgress): boolean =>
+  textOf(one) !== textOf(byLesson[one.lessonId])
+
 /** Other tabs may have stored results since this one read them. */
 async function readOtherTabs({ progress }: App, ports: StorePorts): Promise<void> {
   const { byLesson, merge } = progress.getState()
   const stored = await ports.progress.load().catch(() => [])
-  await merge(stored.filter((one) => JSON.stringify(one) !== JSON.stringify(byLesson[one.lessonId])))
+  await merge(stored.filter((one) => differsFrom(byLesson, one)))
 }
 
 /** [K19] Merges a backup into this browser's work, and replaces none of that. Rejects if the text is not a backup. */
@@ -75,8 +82,9 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   const file = readProgress(text)
   const { lessons, drafts } = file
   const named = new Set([...lessons, ...drafts].map(({ lessonId }) => lessonId))
+  const results = lessons.filter((one) => differsFrom(app.progress.getState().byLesson, one)).length
   const restored: Restored = {
-    ...{ results: lessons.length, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0 },
+    ...{ results, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0 },
     ...{ versions: [], answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
     unknown: [...named].filter((id) => !app.cards.some((card) => card.id === id)),
     hasSettings: restoreSettings(file.settings, app.settings),

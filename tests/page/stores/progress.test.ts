@@ -122,6 +122,11 @@ describe('[K4] progress loaded in another browser', () => {
     expect(await mineIn(other)).toMatchObject({ files: { 'orders/main.py': 'mine' }, active: 'orders/main.py' })
   })
 
+  it('does not report results that this browser already has', async () => {
+    const [{ app }, text] = [await open(), await saved(passed(5, { work, steps: ['run-it'] }))]
+    for (const results of [1, 0, 0]) expect(await app.loadProgress(text)).toMatchObject({ results })
+  })
+
   it('brings them as they passed from an older file, which has no others', async () => {
     const other = await open()
     expect(await other.app.loadProgress(asBefore(await saved(passed(5, { work }))))).toMatchObject({

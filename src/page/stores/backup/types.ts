@@ -14,7 +14,7 @@ export interface BackupStorage {
 
 /** What restoring a backup has done. Lessons and sittings are listed by id, projects by name. */
 export interface Restored {
-  /** The number of lessons with results in the backup. */
+  /** The number of lessons whose results in the backup differ from this browser's. */
   results: number
   /** Lessons whose files were restored. */
   files: string[]
