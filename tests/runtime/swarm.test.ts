@@ -56,7 +56,7 @@ it('[PG19] reports what fails without a fault before it injects any, and names w
   const typo = { method: 'GET', url: 'http://ordres:8001/', headers: [], body: '' }
   const last = await swarm(files, searchWith({ sent: [typo], checks: { 'checks/test_it.py': check } }))
   expect(last('planned')?.plan).toMatchObject({
-    sources: ['checks'],
+    sources: ['checks', 'openapi'],
     failedChecks: ['Takes an order'],
     notes: [expect.stringContaining('GET http://ordres:8001/ was left out: it reaches no service')],
   })
