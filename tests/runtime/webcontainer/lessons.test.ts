@@ -77,8 +77,13 @@ it.each([...firstOfEachPart, DATABASE])(
     await run.getState().start()
     expect(run.getState()).toMatchObject({ status: 'running', failure: null, fallback: null })
     const services = run.getState().lab!.services.flatMap(processesOf)
+    // A job that runs once listens on no port, so it is never ready.
+    const finished = () => run.getState().events.filter((event) => event.kind === 'process.exit' && event.code === 0)
     await vi.waitFor(
-      () => expect(happened('process.ready').map(({ process }) => process)).toEqual(expect.arrayContaining(services)),
+      () =>
+        expect([...happened('process.ready'), ...finished()].map(({ process }) => process)).toEqual(
+          expect.arrayContaining(services),
+        ),
       { timeout: 60_000 },
     )
     const [saved] = lesson.requests
