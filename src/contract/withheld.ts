@@ -4,6 +4,9 @@ export const WITHHELD = 'withheld-checks'
 /** The folder for withheld checks among the lesson's own. */
 export const WITHHELD_CHECKS = 'checks/withheld/'
 
+/** A -k expression that selects every withheld check, by its folder. */
+export const ONLY_WITHHELD = 'withheld'
+
 /** Renames a withheld checks/NAME.py: pytest requires a unique name for each module, and the lesson may use the same. */
 export const withheldPathOf = (file: string): string =>
   file.replace('checks/', WITHHELD_CHECKS).replace(/\/(test_[^/]+)\.py$/, '/$1_withheld.py')

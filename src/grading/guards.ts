@@ -2,9 +2,6 @@ import { isGuard } from '../contract/guards.ts'
 import type { Lesson } from '../contract/lesson.ts'
 import { WITHHELD_CHECKS } from '../contract/withheld.ts'
 
-/** A -k expression that selects every withheld check, by its folder. */
-export const ONLY_WITHHELD = 'withheld'
-
 /** The files that pytest collects. Others are helpers. */
 const HAS_CHECKS = /\/(test_[^/]*|[^/]*_test)\.py$/
 

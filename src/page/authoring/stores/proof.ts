@@ -9,6 +9,7 @@ import type { VariantReport } from '../../../authoring/variant-report.ts'
 import type { FileEdits } from '../../../contract/files.ts'
 import type { LoadedLesson } from '../../../contract/lesson.ts'
 import { formatProblem, UsageError } from '../../../contract/usage-error.ts'
+import { ONLY_WITHHELD } from '../../../contract/withheld.ts'
 import { asRead } from '../../../course/lesson/untrusted/read-folder.ts'
 import { withheldChecksOf } from '../../../course/lesson/untrusted/withheld.ts'
 import { messageOf } from '../../../lib/error-message.ts'
@@ -140,7 +141,7 @@ export function createProof(
     const withheld = asRead(folderOf(draft).withheld)
     if (Object.keys(withheld).length > 0 && !loaded.lesson.sitting)
       for (const one of loaded.variants ?? [loaded]) {
-        const report = await onSolution(host, one, withheldChecksOf(one, withheld), { run, only: 'withheld' })
+        const report = await onSolution(host, one, withheldChecksOf(one, withheld), { run, only: ONLY_WITHHELD })
         add({ ...report, kind: 'withheld', name: '' })
       }
     return { broken }
