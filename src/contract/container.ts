@@ -1,4 +1,4 @@
-import type { Copied, LabService } from './lab.ts'
+import type { Copied, LabService, Volume } from './lab.ts'
 
 /** The default folder of a service's program and files. */
 export const HOME = '/app'
@@ -6,6 +6,10 @@ export const HOME = '/app'
 /** The workspace files that a service's container has, and where it has them. */
 export const copiesOf = ({ copies, context }: Pick<LabService, 'copies' | 'context'>): readonly Copied[] =>
   copies ?? [{ from: context.replace(/^\.?\/+|^\.$|\/+$/g, ''), to: HOME }]
+
+/** The same for the files and folders that its volumes mount. */
+export const mountedIn = (volumes: readonly Volume[] = []): Copied[] =>
+  volumes.filter(({ name }) => name.startsWith('./')).map(({ name, target }) => ({ from: name.slice(2), to: target }))
 
 /**
  * The container path to which a copy rule takes a workspace file, or null. `from` may have wildcards, as in COPY *.py

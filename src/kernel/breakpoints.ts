@@ -1,4 +1,4 @@
-import { containerPath, copiesOf } from '../contract/container.ts'
+import { containerPath, copiesOf, mountedIn } from '../contract/container.ts'
 import type { SourceLine } from '../contract/process.ts'
 import { runsPython } from './faults/thread-switches.ts'
 import { give } from './inbox.ts'
@@ -15,9 +15,7 @@ export function giveBreakpoints(k: Kernel, p: number): void {
   const { breakpoints } = k.state
   if (breakpoints === undefined || !runsPython(k, p)) return
   const service = serviceFor(k, processAt(k, p))
-  const mounted = (service.volumes ?? [])
-    .filter(({ name }) => name.startsWith('./'))
-    .map(({ name, target }) => ({ from: name.slice(2), to: target }))
+  const mounted = mountedIn(service.volumes)
   const places = breakpoints.flatMap(({ file, line }) =>
     [...copiesOf(service), ...mounted].flatMap((copied) => {
       const path = containerPath(copied, file)

@@ -1,4 +1,4 @@
-import { workspacePath, copiesOf } from '../../contract/container.ts'
+import { copiesOf, mountedIn, workspacePath } from '../../contract/container.ts'
 import type { Finding } from '../../contract/doctor.ts'
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
@@ -219,9 +219,7 @@ export class Symptoms {
   /** Events name files by their paths in the container. */
   #placeOf(service: LabService, { file, line }: EventOf<'problem'>): Pick<Finding, 'file' | 'line'> {
     if (file === undefined) return {}
-    const mounts = (service.volumes ?? []).flatMap(({ name, target }) =>
-      name.startsWith('./') ? { from: name.slice(2), to: target } : [],
-    )
+    const mounts = mountedIn(service.volumes)
     const own = workspacePath([...copiesOf(service), ...mounts], file, Object.keys(this.#files))
     return { file: own ?? file, ...(line === undefined ? {} : { line }) }
   }

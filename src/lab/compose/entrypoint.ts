@@ -1,4 +1,4 @@
-import { copiesOf, HOME } from '../../contract/container.ts'
+import { copiesOf, HOME, mountedIn } from '../../contract/container.ts'
 import type { Copied, LabService, ScriptProgram, Volume } from '../../contract/lab.ts'
 import { splitWords } from '../../lib/shell-split.ts'
 import type { Image } from '../dockerfile/image.ts'
@@ -71,9 +71,6 @@ export function readProgram(
     },
   }
 }
-
-export const mountedIn = (volumes: readonly Volume[]): Copied[] =>
-  volumes.filter(({ name }) => name.startsWith('./')).map(({ name, target }) => ({ from: name.slice(2), to: target }))
 
 /** Reports what a lab cannot do for a command, and returns the programs of its scripts. */
 function readScripts(

@@ -1,9 +1,8 @@
-import { copiesOf, HOME } from '../../contract/container.ts'
+import { copiesOf, HOME, mountedIn } from '../../contract/container.ts'
 import type { Lab, LabService, ShellStep } from '../../contract/lab.ts'
 import { serverOf } from '../../contract/lab.ts'
 import { listed } from '../problems.ts'
 import { readCommand } from '../shell/read-command.ts'
-import { mountedIn } from './entrypoint.ts'
 import type { LabFiles } from './compose-files.ts'
 
 /** Something that the user has to write in another way. */

@@ -1,8 +1,7 @@
-import { copiesOf } from '../../contract/container.ts'
+import { copiesOf, mountedIn } from '../../contract/container.ts'
 import type { Finding } from '../../contract/doctor.ts'
 import type { Files } from '../../contract/files.ts'
 import { hasProgram, type Lab, type LabService, type SourceProblem } from '../../contract/lab.ts'
-import { mountedIn } from '../compose/entrypoint.ts'
 import type { Build } from '../dockerfile/image.ts'
 import { readPartialLab } from '../read-lab.ts'
 import { closedDoors } from './closed-doors.ts'
@@ -82,7 +81,7 @@ function serviceFindings(
   around: Surroundings | undefined,
 ): Finding[] {
   const { own } = packages.declared
-  const copies = [...own.flatMap((one) => one.copies), ...copiesOf(service), ...mountedIn(service.volumes ?? [])]
+  const copies = [...own.flatMap((one) => one.copies), ...copiesOf(service), ...mountedIn(service.volumes)]
   // A script may go on after an earlier program has failed.
   const imports = startImports(programsOf(service).slice(-1), placedCode(copies, Object.keys(files)), own, files)
   return [

@@ -1,7 +1,7 @@
+import { mountedIn } from '../../contract/container.ts'
 import type { Finding } from '../../contract/doctor.ts'
 import { textOf, type Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
-import { mountedIn } from '../compose/entrypoint.ts'
 import type { Build } from '../dockerfile/image.ts'
 import { decoded } from '../packages/decode.ts'
 import type { Distribution } from '../packages/resolve.ts'
@@ -161,7 +161,7 @@ function missingCode({ service, build, packages, imports }: Examined, files: Fil
   const sent = Object.keys(files).filter((path) => !build.ignored.includes(path))
   const there = new Set([
     ...placedCode(copies, sent).values(),
-    ...placedCode(mountedIn(service.volumes ?? []), Object.keys(files)).values(),
+    ...placedCode(mountedIn(service.volumes), Object.keys(files)).values(),
   ])
   const [, file] =
     [...imports.own].find(([path, one]) => !there.has(one) && !(path in written) && !one.endsWith('__init__.py')) ?? []

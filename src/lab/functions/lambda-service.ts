@@ -1,5 +1,5 @@
 import type { FunctionSettings } from '../../contract/functions.ts'
-import { containerPath } from '../../contract/container.ts'
+import { containerPath, mountedIn } from '../../contract/container.ts'
 import type { Copied, LabService, Volume } from '../../contract/lab.ts'
 import { asText, wrong, type Field } from '../yaml/fields.ts'
 import type { Image } from '../dockerfile/image.ts'
@@ -50,9 +50,7 @@ export function readLambda(
   const place = fields.get('environment') ?? service
   const base = built?.cwd ?? TASK_ROOT
   const version = /python:(3\.\d+)/.exec(image)?.[1]
-  const mounted = volumes
-    .filter(({ name }) => name.startsWith('./'))
-    .map(({ name, target }) => ({ from: name.slice(2), to: target }))
+  const mounted = mountedIn(volumes)
   const inContainer: Copied[] = [...(built?.copies ?? []), ...mounted]
   return {
     command: [handler],

@@ -1,4 +1,4 @@
-import { containerPath, copiesOf } from '../../contract/container.ts'
+import { containerPath, copiesOf, mountedIn } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Copied, LabService } from '../../contract/lab.ts'
 import type { Declared } from './declared.ts'
@@ -40,9 +40,7 @@ export function installOwn(
     const file = names.find((name) => name.endsWith('.py') && containerPath(module, name) !== null)!
     return rules.some((copied) => containerPath(copied, file) === containerPath(module, file))
   }
-  const mounts = (service.volumes ?? []).flatMap(({ name, target }) =>
-    name.startsWith('./') ? { from: name.slice(2), to: target } : [],
-  )
+  const mounts = mountedIn(service.volumes)
   const built = isPackage && !isEditable ? code.filter((module) => placed === undefined || has(copies, module)) : []
   const isAsked = names.some(
     (name) => name.endsWith('.py') && name.startsWith(folder) && READS_METADATA.test(decoded(files[name]!)),

@@ -1,4 +1,4 @@
-import { copiesOf, workspacePath } from '../../../contract/container.ts'
+import { copiesOf, mountedIn, workspacePath } from '../../../contract/container.ts'
 import type { LabEvent } from '../../../contract/events.ts'
 import { textOf } from '../../../contract/files.ts'
 import type { Finding } from '../../../contract/grade.ts'
@@ -57,9 +57,7 @@ export class Sources {
     const key = `${name} ${place.file}`
     if (!this.#paths.has(key)) {
       const service = this.#run.lab.services.find((one) => one.name === name)
-      const mounted = (service?.volumes ?? [])
-        .filter((volume) => volume.name.startsWith('./'))
-        .map((volume) => ({ from: volume.name.slice(2), to: volume.target }))
+      const mounted = mountedIn(service?.volumes)
       const path =
         service &&
         place.file &&

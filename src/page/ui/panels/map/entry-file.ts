@@ -1,4 +1,4 @@
-import { containerPath, copiesOf, HOME } from '../../../../contract/container.ts'
+import { containerPath, copiesOf, HOME, mountedIn } from '../../../../contract/container.ts'
 import type { Files } from '../../../../contract/files.ts'
 import { hasProgram, type LabService } from '../../../../contract/lab.ts'
 
@@ -28,9 +28,7 @@ export function entryOf(service: LabService, files: Readonly<Files>): { path: st
 
 /** Returns the service's Python files with their paths in its container, those nearest to the root first. */
 function pythonFilesOf(service: LabService, files: Readonly<Files>): { path: string; at: string }[] {
-  const mounted = (service.volumes ?? [])
-    .filter(({ name }) => name.startsWith('./'))
-    .map(({ name, target }) => ({ from: name.slice('./'.length), to: target }))
+  const mounted = mountedIn(service.volumes)
   const paths = Object.keys(files).filter((path) => path.endsWith('.py'))
   return [...mounted, ...copiesOf(service).toReversed()]
     .flatMap((copied) => paths.map((path) => ({ path, at: containerPath(copied, path) ?? '' })))
