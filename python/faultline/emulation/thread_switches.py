@@ -245,7 +245,7 @@ def _on_return(_code: CodeType, offset: int, _value: object) -> object:
 
 
 def _on_c_return(_code: CodeType, offset: int, _called: object, _argument: object) -> None:
-    """This event can be disabled only through its call."""
+    """Python does not let this callback return DISABLE, so `_on_call` does that for a hot call."""
     if _switcher is not None:
         _switcher.reach(sys._getframe(1), offset)
 

@@ -16,6 +16,7 @@ from .lab import Lab
 from .wire import LabDidNotStart, ask
 
 _RESULT = pytest.StashKey[dict]()
+_SCHEDULES = pytest.StashKey[int]()
 # How often a check may be interrupted before it gets no more time to end.
 _PATIENCE = 3
 _interruptions = 0
@@ -50,7 +51,7 @@ def pytest_collection_finish(session):
     try:
         described = [checks.describe(item) for item in session.items]
         for item in session.items:
-            checks.schedules_of(item)
+            item.stash[_SCHEDULES] = checks.schedules_of(item)
     except pytest.UsageError as error:
         ask('broken', message=str(error))
         raise
@@ -137,9 +138,9 @@ def _new_result(item: pytest.Item) -> dict:
 
 @pytest.hookimpl(specname='pytest_runtest_protocol', tryfirst=True)
 def pytest_runtest_protocol_with_races(item: pytest.Item, nextitem: pytest.Item | None) -> bool | None:
-    if not checks.schedules_of(item):
+    if not item.stash[_SCHEDULES]:
         return None
-    result = racing_checks.run(item, nextitem, _new_result)
+    result = racing_checks.run(item, nextitem, item.stash[_SCHEDULES], _new_result)
     ask('finished', **{**checks.describe(item), **result})
     return True
 
@@ -152,7 +153,7 @@ def pytest_runtest_makereport(item, call):
         result.update(_failure(item, call, report))
     elif report.skipped and result['outcome'] == 'passed':
         result.update(outcome='skipped', message=_reason(report))
-    if report.when == 'teardown' and not checks.schedules_of(item):
+    if report.when == 'teardown' and not item.stash[_SCHEDULES]:
         ask('finished', **{**checks.describe(item), **result})
     return report
 

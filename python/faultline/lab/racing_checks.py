@@ -7,13 +7,13 @@ from typing import Any
 import pytest
 from _pytest.runner import runtestprotocol
 
-from . import checks
 from .lab import Lab
 from .races import Fault, Run, Switch, find_race
 from .wire import LabEnded, ask
 
 JITTER = {"type": "latency", "latency": 0.25, "jitter": 0.25, "direction": "upstream"}
 NO_BISECTION = "this check fails only when threads switch, and its message already names the lines at which they must"
+UNREPEATABLE = "the lines are unknown, because the check differs from run to run. It should take its data from `draw`"
 
 
 @dataclass
@@ -41,12 +41,13 @@ def prepare(item: pytest.Item, lab: Lab, is_steered: bool) -> None:
 
 
 def run(
-    item: pytest.Item, nextitem: pytest.Item | None, new_result: Callable[[pytest.Item], dict[str, Any]]
+    item: pytest.Item, nextitem: pytest.Item | None, schedules: int, new_result: Callable[[pytest.Item], dict[str, Any]]
 ) -> dict[str, Any]:
     """Returns the check's result. `new_result` returns the dict that the plugin fills in during the next run."""
     search = item.stash.setdefault(_SEARCH, _Search())
     result: dict[str, Any] = {}
     reports: list[pytest.TestReport] = []
+    failures: list[tuple[dict[str, Any], list[pytest.TestReport]]] = []
 
     def run_with(fault: Fault | None) -> Run:
         nonlocal result, reports
@@ -54,10 +55,16 @@ def run(
             return Run(passed=True, switches=[])
         search.fault, result = fault, new_result(item)
         reports = runtestprotocol(item, log=False, nextitem=nextitem)
+        if result["outcome"] != "passed" and not failures:
+            failures.append((result, reports))
         return Run(result["outcome"] == "passed", [] if fault is None else _switches())
 
-    race = find_race(run_with, checks.schedules_of(item))
-    if race is not None and result["outcome"] == "failed":
+    race = find_race(run_with, schedules)
+    if failures and result["outcome"] == "passed":
+        [(result, reports)] = failures
+        # The responses that it has looked at are those of a world that is gone.
+        result.update(message=f"{result['message'].rstrip('.')}. Threads: {UNREPEATABLE}", looked_at=[])
+    elif race is not None and result["outcome"] == "failed":
         result["message"] = f"{result['message'].rstrip('.')}. Threads: {race.words}"
         if race.fault.get("at") != []:
             result["hint"] = f"{result['hint']} {_how_to_provoke(race.fault)}".lstrip()

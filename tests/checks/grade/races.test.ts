@@ -133,6 +133,16 @@ def test_unmarked(lab):
     expect((await check(text)).results).toEqual(graded.results)
   })
 
+  it('[G33] fails even if the failure does not come again while it is shrunk', async () => {
+    const graded = await check(`
+paths = iter(["/unlocked", "/unlocked"])
+@pytest.mark.races
+def test_count(lab):
+    assert post(lab, next(paths, "/locked")) == [0, 1, 2], "a count was lost"
+`)
+    expect(outcomes(graded)).toEqual({ test_count: expect.stringMatching(/^a count was lost\. Threads: .* `draw`/) })
+  })
+
   it('[F35] finds races between different requests: on the event loop, and within a library that writes a file', async () => {
     const graded = await check(`
 @pytest.mark.races
