@@ -63,6 +63,24 @@ export interface Elements {
   string: string[]
 }
 
+/** What a tensor's data is kept in. */
+export const ELEMENT_ARRAYS: {
+  [T in Exclude<ElementType, 'string'>]: { new (length: number): Elements[T]; new (buffer: ArrayBuffer): Elements[T] }
+} = {
+  float32: Float32Array,
+  float64: Float64Array,
+  float16: Uint16Array,
+  int8: Int8Array,
+  int16: Int16Array,
+  int32: Int32Array,
+  int64: BigInt64Array,
+  uint8: Uint8Array,
+  uint16: Uint16Array,
+  uint32: Uint32Array,
+  uint64: BigUint64Array,
+  bool: Uint8Array,
+}
+
 /** A tensor. `data` has as many elements as the product of `shape`, the last dimension first. */
 export type Tensor = { [T in ElementType]: { type: T; shape: number[]; data: Elements[T] } }[ElementType]
 

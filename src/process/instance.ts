@@ -19,7 +19,7 @@ import type { MemoryImage } from './memory-image.ts'
 import { PythonStack } from './python-stack.ts'
 import { RandomDevice } from './random-device.ts'
 import { restoreSnapshot } from './restore-snapshot.ts'
-import { machineFailureOf, outOfMemory } from '../contract/machine-failure.ts'
+import { machineFailureOf } from '../contract/machine-failure.ts'
 
 /**
  * One Python interpreter. Restoring one from the snapshot costs about as much as copying its memory, because everything
@@ -288,13 +288,7 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
   // Replaces the interpreter's own file with the shared one.
   shareArchive(module, STDLIB_ZIP, () => image.stdlib, sizeOf(image, 'stdlib.zip'))
   if (image.rest) awaitRest(instance, image.rest)
-  heap.bound(module.memory)
-  const { growMemory } = module
-  // Emscripten's own function hides a failure.
-  module.growMemory = (size) => {
-    growMemory(size)
-    if (module.memory.buffer.byteLength < size) throw outOfMemory()
-  }
+  heap.bound(module)
   connectStreams(instance)
   connectTicks(instance, options.onWork)
   return instance

@@ -1,3 +1,6 @@
+import { outOfMemory } from '../contract/machine-failure.ts'
+import type { EmscriptenModule } from './image.ts'
+
 /** A page of WebAssembly's memory. */
 const PAGE = 65_536
 /** Every engine can grow a memory to this size, if the machine has room. */
@@ -32,8 +35,14 @@ export class Heap {
     }
   }
 
-  bound(memory: WebAssembly.Memory): void {
+  bound(module: EmscriptenModule): void {
+    const { memory, growMemory } = module
     const grow = memory.grow.bind(memory)
     memory.grow = (pages: number) => grow(Math.min(pages, Math.floor((this.#most - memory.buffer.byteLength) / PAGE)))
+    // Emscripten's own function hides a failure.
+    module.growMemory = (size) => {
+      growMemory(size)
+      if (memory.buffer.byteLength < size) throw outOfMemory()
+    }
   }
 }

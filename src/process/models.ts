@@ -1,7 +1,7 @@
 import {
+  ELEMENT_ARRAYS,
   INFERENCE_TIME,
   ModelError,
-  type Elements,
   type ElementType,
   type Inference,
   type InferenceTime,
@@ -29,20 +29,6 @@ interface Around {
   log(fact: ModelFact): void
 }
 
-const ARRAYS: { [T in Exclude<ElementType, 'string'>]: new (buffer: ArrayBuffer) => Elements[T] } = {
-  float32: Float32Array,
-  float64: Float64Array,
-  float16: Uint16Array,
-  int8: Int8Array,
-  int16: Int16Array,
-  int32: Int32Array,
-  int64: BigInt64Array,
-  uint8: Uint8Array,
-  uint16: Uint16Array,
-  uint32: Uint32Array,
-  uint64: BigUint64Array,
-  bool: Uint8Array,
-}
 interface Opened {
   session: ModelSession
   path: string
@@ -172,7 +158,7 @@ function read(described: readonly Described[], memory: Uint8Array, data: number)
     described.map(({ name, type, shape, bytes = 0, texts }) => {
       if (type === 'string') return [name, { type, shape, data: texts! }]
       const own = memory.slice(at, (at += bytes))
-      return [name, { type, shape, data: new ARRAYS[type](own.buffer) } as Tensor]
+      return [name, { type, shape, data: new ELEMENT_ARRAYS[type](own.buffer) } as Tensor]
     }),
   )
 }

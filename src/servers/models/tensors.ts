@@ -1,20 +1,4 @@
-import type { ElementType, Elements, ModelValue, Tensor } from '../../contract/inference.ts'
-
-/** What a tensor's data is kept in. */
-const ARRAYS: { [T in Exclude<ElementType, 'string'>]: new (length: number) => Elements[T] } = {
-  float32: Float32Array,
-  float64: Float64Array,
-  float16: Uint16Array,
-  int8: Int8Array,
-  int16: Int16Array,
-  int32: Int32Array,
-  int64: BigInt64Array,
-  uint8: Uint8Array,
-  uint16: Uint16Array,
-  uint32: Uint32Array,
-  uint64: BigUint64Array,
-  bool: Uint8Array,
-}
+import { ELEMENT_ARRAYS, type ElementType, type ModelValue, type Tensor } from '../../contract/inference.ts'
 
 export const sizeOf = (shape: readonly number[]): number => shape.reduce((size, dimension) => size * dimension, 1)
 
@@ -25,7 +9,7 @@ export function tensorOf(
   values: ArrayLike<number | bigint | string | boolean>,
 ): Tensor {
   if (type === 'string') return { type, shape: [...shape], data: Array.from(values, String) }
-  const data = new ARRAYS[type](values.length)
+  const data = new ELEMENT_ARRAYS[type](values.length)
   for (let i = 0; i < values.length; i++) data[i] = values[i] as never
   return { type, shape: [...shape], data } as Tensor
 }
@@ -39,7 +23,7 @@ export function stacked(tensors: readonly Tensor[]): Tensor {
   if (others.length === 0) return first!
   const shape = [tensors.reduce((sum, one) => sum + rowsOf(one), 0), ...first!.shape.slice(1)]
   if (first!.type === 'string') return { type: 'string', shape, data: tensors.flatMap(({ data }) => data as string[]) }
-  const data = new ARRAYS[first!.type](sizeOf(shape))
+  const data = new ELEMENT_ARRAYS[first!.type](sizeOf(shape))
   let at = 0
   for (const one of tensors) {
     data.set(one.data as never, at)
