@@ -22,21 +22,26 @@ async def show():
 `,
 })
 const CHECKS = { 'checks/test_shop.py': 'def test_shop(lab):\n    assert lab.get("http://shop:8001/").ok\n' }
+const DATABASE = '  db:\n    image: postgres:18\n    environment: {POSTGRES_PASSWORD: secret}\n'
+
+function refuseMemory(): void {
+  const { grow } = WebAssembly.Memory.prototype
+  vi.spyOn(WebAssembly.Memory.prototype, 'grow').mockImplementation(function (this: WebAssembly.Memory, pages) {
+    if (pages * 65_536 > 200 * MEGABYTE)
+      throw new RangeError('WebAssembly.Memory.grow(): Unable to grow instance memory')
+    return grow.call(this, pages)
+  })
+}
 
 describe('[G37] there is no verdict', () => {
   it('if the machine refuses memory that a service may have', async () => {
-    const { grow } = WebAssembly.Memory.prototype
-    vi.spyOn(WebAssembly.Memory.prototype, 'grow').mockImplementation(function (this: WebAssembly.Memory, pages) {
-      if (pages * 65_536 > 200 * MEGABYTE)
-        throw new RangeError('WebAssembly.Memory.grow(): Unable to grow instance memory')
-      return grow.call(this, pages)
-    })
+    refuseMemory()
     // Interpreters that were made earlier have the real function.
     await expect(grade(lab('return len(bytearray(300 * 2**20))'), CHECKS)).rejects.toThrow(/no memory left/)
   })
 
   it.each([
-    ['a database', lab('pass', '  db:\n    image: postgres:18\n    environment: {POSTGRES_PASSWORD: secret}\n')],
+    ['a database', lab('pass', DATABASE)],
     ['a pack', lab('import numpy')],
   ])('if %s cannot be downloaded', async (_, files) => {
     vi.spyOn(image.optional, 'bytes').mockRejectedValue(machineFailure('You are offline.'))
@@ -47,4 +52,11 @@ describe('[G37] there is no verdict', () => {
 it('[G37] a service that exceeds its own limit fails', async () => {
   const { error, of } = await grade(lab('return len(bytearray(900 * 2**20))'), CHECKS)
   expect([error, of('test_shop').outcome]).toEqual(['', 'failed'])
+})
+
+it('[G37] there is no verdict if the machine refuses PostgreSQL memory', async () => {
+  refuseMemory()
+  const files = lab('pass', `${DATABASE}    volumes: ["./init.sql:/docker-entrypoint-initdb.d/init.sql"]\n`)
+  const script = "SELECT length(repeat('x', 300000000));"
+  await expect(grade({ ...files, 'init.sql': script }, CHECKS)).rejects.toThrow(/no memory left/)
 })
