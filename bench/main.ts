@@ -9,7 +9,7 @@ import { CASES, GROUPS, namesOf } from './cases.ts'
 import type { Bench, Line } from './kit/bench.ts'
 import { linesOf } from './kit/child.ts'
 import { lineOf } from './kit/line.ts'
-import { conditions, FIGURES, recordIn } from './kit/record.ts'
+import { conditions, FIGURES, recordIn, type Measured } from './kit/record.ts'
 import { tablesOf } from './kit/table.ts'
 import { MissingPeer, NO_PEER } from './peers/missing.ts'
 
@@ -39,11 +39,10 @@ function checkBuild(benches: Bench[], short: boolean): void {
  * Runs a single benchmark in this process. Several run in separate processes, so that none is affected by another's
  * memory.
  */
-async function measure(
+async function* measure(
   benches: Bench[],
   { short, ...flags }: { short: boolean } & Partial<Record<(typeof NUMBERS | typeof TEXTS)[number], string>>,
-): Promise<{ bench: Bench; line: Line }[]> {
-  const measured: { bench: Bench; line: Line }[] = []
+): AsyncGenerator<Measured> {
   const given = [...NUMBERS, ...TEXTS].flatMap((name) =>
     flags[name] === undefined ? [] : [[name, flags[name]] as const],
   )
@@ -56,15 +55,18 @@ async function measure(
       const chosen = Object.fromEntries(
         given.map(([name, n]) => [name, (TEXTS as readonly string[]).includes(name) ? n : Number(n)]),
       )
-      const line = lineOf(bench, await bench.measure({ ...plan, ...chosen }))
-      measured.push({ bench, line })
+      yield { bench, line: lineOf(bench, await bench.measure({ ...plan, ...chosen })) }
       continue
     }
     const more = [...given.map(([name, n]) => `--${name}=${n}`), ...(short ? ['--short'] : [])]
     const [printed = 'null'] = await linesOf(SELF, [bench.name, '--json', '--as-is', ...more])
-    measured.push({ bench, line: JSON.parse(printed) as Line })
+    yield { bench, line: JSON.parse(printed) as Line }
   }
-  return measured
+}
+
+function record(measured: Measured[]): void {
+  const page = fs.readFileSync(FIGURES, 'utf8')
+  fs.writeFileSync(FIGURES, recordIn(page, measured, conditions(new Date()), Object.keys(CASES)))
 }
 
 async function list(): Promise<void> {
@@ -105,21 +107,25 @@ async function main(): Promise<void> {
   if (values.short && values.write)
     throw new Error('the figures of --short mean nothing, so --write does not record them')
   const benches = await Promise.all(namesOf(positionals).map((name) => CASES[name]!()))
+  const limits = benches.filter(({ table }) => table !== undefined).length
+  if (values.write && limits > 0 && limits < GROUPS['limits']!.length)
+    throw new Error('--write replaces the whole table of limits: name `limits`, or leave out --write')
   if (!values['as-is']) await prepare(benches, values.short)
   checkBuild(benches, values.short)
-  const measured = await measure(benches, values)
-  if (values.json) for (const { line } of measured) console.log(JSON.stringify(line))
-  else
+  const measured: Measured[] = []
+  // Each result is kept at once: it gets the load of its own run, and a later failure cannot lose it.
+  for await (const one of measure(benches, values)) {
+    measured.push(one)
+    if (values.json) console.log(JSON.stringify(one.line))
+    if (values.write && one.bench.table === undefined) record([one])
+  }
+  if (!values.json)
     console.log(
       tablesOf(
         values.short ? measured.map(({ bench, line }) => ({ bench: { ...bench, budget: null }, line })) : measured,
       ),
     )
-  if (values.write)
-    fs.writeFileSync(
-      FIGURES,
-      recordIn(fs.readFileSync(FIGURES, 'utf8'), measured, conditions(new Date()), Object.keys(CASES)),
-    )
+  if (values.write && limits > 0) record(measured.filter(({ bench }) => bench.table !== undefined))
 }
 
 // The peers' processes are ended on exit, which a signal would skip.

@@ -7,7 +7,7 @@ import { extrasOf, number, shown } from './table.ts'
 /** The page that holds the figures. */
 export const FIGURES = path.join(ROOT, 'docs/contributing/BENCHMARKS.md')
 
-interface Measured {
+export interface Measured {
   bench: Bench
   line: Line
 }

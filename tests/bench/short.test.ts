@@ -48,6 +48,11 @@ it('the figures of a short form are neither judged nor recorded (batch-1)', asyn
   expect([code, stderr]).toEqual([1, expect.stringContaining('--write does not record them')])
 })
 
+it('one row of the limits cannot replace their table (batch-1)', async ({ signal }) => {
+  const { code, stderr } = await bench(signal, 'limits-line', '--write')
+  expect([code, stderr]).toEqual([1, expect.stringContaining('replaces the whole table of limits')])
+})
+
 it('a local build is not measured as if it were one for hosts (batch-1)', async (context) => {
   if (fs.existsSync(path.join(DIST, 'sandbox', 'first.xz')))
     context.skip('dist/ is built for hosts: delete it, and run npm run build -- --local')
