@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { requireCompleteRun, requireOwnCommit } from '../../tools/release/conditions.ts'
+import { requireCompleteRun, requireOwnCommit, requirePublishedEdition } from '../../tools/release/conditions.ts'
 import { readArguments } from '../../tools/testing/arguments.ts'
 import { expectedSeconds, totalSeconds } from '../../tools/testing/durations.ts'
 import { Inputs } from '../../tools/testing/inputs.ts'
@@ -198,6 +198,14 @@ describe('npm run release', () => {
     expect(release).toThrow('failed (1 job): a')
     record(jobs[0], { skipped: ['needs Firefox'] })
     expect(release).toThrow('skipped tests (1 job): a')
+  })
+
+  it('refuses lessons that have changed since their last published edition', () => {
+    const edition = (files: object): string => JSON.stringify({ digest: '', changes: {}, files })
+    const edited = { 'lesson-editions/1.json': edition({ 'lessons/a/b/lesson.md': 'as it was' }) }
+    expect(() => requirePublishedEdition(tempFolder(edited))).toThrow('edition 2 of the lessons is not published')
+    const published = { ...edited, 'lesson-editions/2.json': edition({}) }
+    expect(() => requirePublishedEdition(tempFolder(published))).not.toThrow()
   })
 
   it('refuses uncommitted changes, and a number that another commit has', () => {

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process'
+import { EditionArchive } from '../../src/course/lesson/edition-archive.ts'
 import { plural } from '../../src/lib/plural.ts'
 import type { Inputs } from '../testing/inputs.ts'
 import type { Job } from '../testing/jobs.ts'
@@ -35,5 +36,15 @@ export function requireOwnCommit(root: string, version: string): void {
     throw new Error(
       `No release: the tag v${version} belongs to commit ${tagged.slice(0, 8)}. ` +
         'Choose a new number with `npm version --no-git-tag-version NUMBER`, commit it, and run the tests.',
+    )
+}
+
+/** Throws unless the lessons' edition is closed. Otherwise a later edit would change the courses that have adopted it. */
+export function requirePublishedEdition(root: string): void {
+  const { latest, archived } = new EditionArchive(root)
+  if (latest > archived.length)
+    throw new Error(
+      `No release: edition ${latest} of the lessons is not published. ` +
+        'Run `npx node tools/archive-edition.ts --publish`, commit the result, and run the tests.',
     )
 }

@@ -10,11 +10,12 @@ import { Inputs } from '../testing/inputs.ts'
 import { allJobs, named } from '../testing/jobs.ts'
 import { Records } from '../testing/records.ts'
 import { runJob } from '../testing/run-job.ts'
-import { requireCompleteRun, requireOwnCommit } from './conditions.ts'
+import { requireCompleteRun, requireOwnCommit, requirePublishedEdition } from './conditions.ts'
 
 const { version } = manifest
 
 function requireConditions(): void {
+  requirePublishedEdition(ROOT)
   requireCompleteRun(allJobs(), new Inputs(), new Records())
   requireOwnCommit(ROOT, version)
 }
