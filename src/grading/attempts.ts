@@ -5,7 +5,7 @@ import { variantOf } from '../contract/drawn-values.ts'
 import { withCurrentStarter } from '../course/lesson/earlier-editions.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import type { Decisions } from './instructor-decisions.ts'
-import { gradeKey, variantFor, type GradedLesson } from './grader.ts'
+import { gradeKey, grantingExtraTime, variantFor, type GradedLesson } from './grader.ts'
 import type { Catalogue } from './intake/catalogue.ts'
 import { filesToEdit } from './intake/resemblance.ts'
 import type { Found } from './intake/sorting.ts'
@@ -87,7 +87,8 @@ function prepare(
   { lessons, catalogue, withheld, decisions, times, randomRuns }: Rules,
 ): Omit<Attempt, keyof Timing | 'submission'> & { untimed: Untimed; isPartial: boolean } {
   const { lesson: id, place } = found
-  const graded = variantFor(lessons.get(id)!, found.files)
+  const listed = times.of(learner, id, found.bundle.upload.owner)
+  const graded = grantingExtraTime(variantFor(lessons.get(id)!, found.files), found.files, listed?.extraMinutes)
   const { lesson } = graded
   const { extension, override, seed } = decisions.about(learner, id)
   const submitted = withCurrentStarter(graded, found.files)
@@ -124,7 +125,7 @@ function prepare(
     found,
     extension,
     work: own.length > 0 ? own : Object.keys(found.files).filter((file) => lesson.sitting || asked.includes(file)),
-    listed: times.of(learner, id, found.bundle.upload.owner),
+    listed,
     isLate: override?.late,
     isSettled: override?.points !== undefined || override?.excused === true,
   }

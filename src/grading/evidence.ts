@@ -5,7 +5,7 @@ import { UsageError } from '../contract/usage-error.ts'
 import { readLock } from '../node/python-sources.ts'
 import { courseVersion, faultlineVersion } from '../node/versions.ts'
 import { gradedLessons } from './course.ts'
-import { Grader, variantFor, type Grade } from './grader.ts'
+import { Grader, grantingExtraTime, variantFor, type Grade } from './grader.ts'
 import { NOTHING_WITHHELD } from './grading-yaml.ts'
 import { WITHHELD_CHECKS } from '../contract/withheld.ts'
 
@@ -104,7 +104,8 @@ async function gradeAgain({ lesson, files }: Evidence, course: string): Promise<
   try {
     const graded = (await (await gradedLessons(course, undefined)).with(NOTHING_WITHHELD)).get(lesson)
     if (!graded) return `the course in ${course} has no such lesson. Give the right one with --course`
-    return await grader.grade(variantFor(graded, files), files, '', {
+    // The issuer has signed the hash of this evidence, and with it any extra time.
+    return await grader.grade(grantingExtraTime(variantFor(graded, files), files, Infinity), files, '', {
       seconds: 300,
       ended: new AbortController().signal,
     })

@@ -25,7 +25,7 @@ import { runRequest } from '../runtime/run-request.ts'
 import { createProcessRuntime, isOverLimit } from '../node/sandbox/index.ts'
 import { ONLY_WITHHELD, WITHHELD_CHECKS } from '../contract/withheld.ts'
 import { guardsAmong, hasUnlistedGuards } from './guards.ts'
-import { replayOf, type Replayed } from './sitting.ts'
+import { replayOf, sittingIn, type Replayed } from './sitting.ts'
 import { unseenSeedOf, withUnseenFailures } from './unseen-data.ts'
 
 /**
@@ -89,6 +89,13 @@ export const variantFor = (graded: GradedLesson, files: Files): GradedLesson =>
     : graded
 
 export const digest = (value: unknown): string => sha256(JSON.stringify(value))
+
+/** [SC37] Grants a sitting the extra time that its file states, if that is at most `allowed` minutes. */
+export function grantingExtraTime(graded: GradedLesson, files: Files, allowed = 0): GradedLesson {
+  const extraMinutes = graded.lesson.sitting && sittingIn(files)?.extraMinutes
+  if (!extraMinutes || extraMinutes > allowed) return graded
+  return { ...graded, extraMinutes, digest: digest([graded.digest, extraMinutes]) }
+}
 
 /** Equal keys mean equal grades. `problem`: why the submission could not be read. */
 export const gradeKey = (graded: GradedLesson, files: Files, problem: string, randomRuns = GRADED_RUNS): string =>
@@ -237,8 +244,8 @@ async function judgeOf(
     const replay = await replayOf(lesson, files, world, graded.editions, graded.extraMinutes)
     return async (runtime) => gradeOfSitting(await replay(runtime))
   }
-  const unseenSeed = unseenSeedOf(gradedFiles(lesson, files).files)
-  const request = { ...(await requestOf(graded, files)), ...options, unseenSeed }
+  const request = { ...(await requestOf(graded, files)), ...options }
+  const { unseenSeed } = request
   return async (runtime) => {
     const check = (one: CheckRequest) => runtime.check(one, { result: () => {}, log: () => {} }, world ?? undefined)
     const verdict = await withUnseenFailures(await check(request), unseenSeed, async (ids) =>
@@ -301,9 +308,10 @@ function gradedCheck(
   }
 }
 
-export async function requestOf(graded: GradedLesson, files: Files): Promise<CheckRequest> {
+export async function requestOf(graded: GradedLesson, files: Files): Promise<CheckRequest & { unseenSeed: number }> {
   const { lesson, seeds, withPackages: provided = (own, lab) => withPackages(null, own, lab) } = graded
-  const project = projectIn('The submission', gradedFiles(lesson, files).files)
+  const counted = gradedFiles(lesson, files).files
+  const project = projectIn('The submission', counted)
   const learners = gradedLab(lesson, project.lab, readLab(files).lab)
   // Uses only the packages of the lesson's own solution, so that no submission can make the grader fetch and run
   // packages that it names.
@@ -314,6 +322,7 @@ export async function requestOf(graded: GradedLesson, files: Files): Promise<Che
     run: runRequest(project.files, lab, seeds[0] ?? 1),
     checks: lesson.checks,
     seeds,
+    unseenSeed: unseenSeedOf(counted),
     ...explained(starterOf(lesson)),
     apart: untrusted(lesson, project.lab, learners, project.files),
   }

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest'
@@ -5,6 +6,7 @@ import type { Regrade } from '../../src/contract/school-teach.ts'
 import { deploying } from '../../src/course/sitting/play.ts'
 import { planOf, type Plan } from '../../src/course/sitting/plan.ts'
 import { archiveEditions } from '../../src/grading/editions/course.ts'
+import { replay } from '../../src/grading/evidence.ts'
 import { Grader } from '../../src/grading/grader.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { restoreBackup } from '../../src/school/backup/restore.ts'
@@ -17,6 +19,7 @@ import { openQueue } from '../../src/school/pg-boss.ts'
 import { ROUTES } from '../../src/school/routes.ts'
 import { openSchool, readSchoolCourse } from '../../src/school/school.ts'
 import { gradeSubmission } from '../../src/school/submissions/grading.ts'
+import { faultline, folder as folderWith } from '../cli/faultline.ts'
 import { candidate, examClass } from './candidate.ts'
 import { LESSON, ORIGIN, useSchool } from './fixture.ts'
 import { EXAM, examCourse } from './tiny-exam.ts'
@@ -175,9 +178,35 @@ it('[SC37] the grader gives each task its share of the extra time, but takes no 
   const { files } = (await sat.submissions())[0]!
   expect(await grader.grade(test.school.course.lessons.get(EXAM)!, files, '', ATTEMPT)).toMatchObject({
     isUngraded: true,
-    problem: expect.stringContaining('only the school that dealt it') as string,
+    problem: expect.stringContaining('extra time (5 min) that nothing confirms') as string,
   })
 })
+
+it('[SC37] [SC39] `faultline grade` takes extra time from the school’s table, and a reopened sitting once', async () => {
+  const sat = await candidate(test)
+  await sat.decide(sat.who, { extraMinutes: 5 })
+  await sat.tell(30, { isHandedIn: true })
+  await sat.reopen(14)
+  await sat.goOn()
+  await sat.tell(620, { commands: repairs(sat.plan), isHandedIn: true })
+  await grade(sat)
+  const download = await test.send(sat.instructor, 'GET', `${sat.path}/work.tar.gz`)
+  const { dir, remove } = folderWith({ ...FILES, 'work.tar.gz': new Uint8Array(await download.arrayBuffer()) })
+  onTestFinished(remove)
+  execFileSync('tar', ['-xmzf', 'work.tar.gz'], { cwd: dir })
+  const read = (name: string): string => fs.readFileSync(path.join(dir, name), 'utf8')
+  const gradeWith = (minutes: string) => {
+    fs.writeFileSync(path.join(dir, 'own.csv'), read('times.csv').replace(/,5$/m, `,${minutes}`))
+    return faultline(dir, 'grade', 'counted', '--times', 'own.csv', '--out', 'out')
+  }
+
+  expect(await gradeWith('5')).toMatchObject({ code: 0 })
+  const [result] = JSON.parse(read('out/results.json')).results
+  expect(result).toMatchObject({ points: (await sat.detail()).result!.points, attempts: [{}] })
+  expect(await replay(read(`out/evidence/${result.evidence}.json`), dir)).toMatchObject({ repeated: true })
+  expect(await gradeWith('4')).toMatchObject({ code: 1, stderr: expect.stringContaining('that nothing confirms') })
+  expect(await gradeWith('five')).toMatchObject({ code: 2, stderr: expect.stringContaining('own.csv:2: "five"') })
+}, 300_000)
 
 it('[SC39] a reopened sitting is graded as one attempt, on time, with the work from before and after', async () => {
   const sat = await candidate(test)

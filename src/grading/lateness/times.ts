@@ -17,8 +17,11 @@ export interface Listed {
   isMarkedLate?: boolean
   /** An extension granted in Moodle. */
   extension?: WrittenTime
+  /** The extra time that a school gave to a sitting. */
+  extraMinutes?: number
 }
 
+export const EXTRA_MINUTES = 'extra minutes'
 const EXAMPLE = 'Write it like 2026-12-24 23:59, or with a time zone: 2026-12-24 23:59+01:00.'
 
 /** [GR4] When learners have submitted, by Moodle's grading worksheets and by the instructor's own tables. */
@@ -97,6 +100,10 @@ export class Times {
       ]
       const found = texts.map(learners.named)
       const [learner] = found.find(({ length }) => length === 1) ?? []
+      const extra = textIn(row.cells[titles.indexOf(EXTRA_MINUTES)])
+      if (!/^\d*$/.test(extra))
+        complain(row, `"${extra}" is not a number of minutes`, 'Write a whole number, such as 30.')
+      const listed: Listed = { source: 'table', time, ...(extra !== '' && { extraMinutes: Number(extra) }) }
       const named = textIn(row.cells[lessonColumn])
       const [lesson = '', ...more] = lessons.within(named)
       if (named !== '' && (lesson === '' || more.length > 0))
@@ -106,11 +113,7 @@ export class Times {
       else if (!learner) unknown.push(`${texts.at(-1)} (line ${row.line})`)
       else if (this.#byLearner.get(learner)?.has(lesson))
         complain(row, `${learner.name} has a time already`, 'Keep one row for each learner, or add a column "lesson".')
-      else
-        this.#byLearner.set(
-          learner,
-          (this.#byLearner.get(learner) ?? new Map<string, Listed>()).set(lesson, { source: 'table', time }),
-        )
+      else this.#byLearner.set(learner, (this.#byLearner.get(learner) ?? new Map<string, Listed>()).set(lesson, listed))
     }
     if (unknown.length > 0)
       this.notes.push(`${table.file} has times for people who are not in the class: ${someOf(unknown)}.`)

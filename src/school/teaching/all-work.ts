@@ -3,6 +3,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { packTar } from 'modern-tar'
 import { bytesOf, type Files } from '../../contract/files.ts'
 import { csvText, type Cell } from '../../grading/csv.ts'
+import { EXTRA_MINUTES } from '../../grading/lateness/times.ts'
+import { sittingIn } from '../../grading/sitting.ts'
 import type { Learner } from '../classes/learners.ts'
 import type { Db } from '../database/tables.ts'
 import { gradesOf, type ClassGrades } from '../grades/class-grades.ts'
@@ -27,22 +29,30 @@ async function entriesOf(folder: string, files: Files, mtime: Date): Promise<Uin
 }
 
 async function* archiveOf(db: Db, { rows }: ClassGrades, now: number): AsyncGenerator<Uint8Array> {
-  const times: Cell[][] = [['learner', 'lesson', 'submitted']]
+  const times: Cell[][] = [['learner', 'lesson', 'submitted', EXTRA_MINUTES]]
   for (const { learner, facts, standings } of rows) {
     const folders = new Map<string, string>()
-    for (const { lesson, best, handedIn } of standings) {
+    const extraMinutes = new Map<string | null, number | undefined>()
+    for (const { lesson, best } of standings) {
       const own = `${folderOf(learner)}/${lesson}`
       for (const [i, { id }] of (facts.get(lesson)?.handIns ?? []).entries())
         folders.set(id, id === best ? `counted/${own}/` : `other/${own}/${i + 1}/`)
-      if (handedIn !== null)
-        times.push([folderOf(learner), lesson, new Date(handedIn).toISOString().replace(/\.\d+/, '')])
     }
     for (const ids = [...folders.keys()]; ids.length > 0; await nextTurn()) {
       const some = db
         .selectFrom('submissions')
         .select(['id', 'files', 'at'])
         .where('id', 'in', ids.splice(0, AT_A_TIME))
-      for (const { id, files, at } of await some.execute()) yield entriesOf(folders.get(id)!, files, at)
+      for (const { id, files, at } of await some.execute()) {
+        extraMinutes.set(id, sittingIn(files)?.extraMinutes)
+        yield entriesOf(folders.get(id)!, files, at)
+      }
+    }
+    // A sitting that states extra time has a grade, and so can be the best, only if the school assembled it.
+    for (const { lesson, best, handedIn } of standings) {
+      if (handedIn === null) continue
+      const submitted = new Date(handedIn).toISOString().replace(/\.\d+/, '')
+      times.push([folderOf(learner), lesson, submitted, extraMinutes.get(best) ?? ''])
     }
   }
   yield entriesOf('', { 'times.csv': csvText(times) }, new Date(now))
