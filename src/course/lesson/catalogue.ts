@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Course, CourseLesson, CoursePart } from './course.ts'
+import { peekAtFront } from './frontmatter.ts'
 import { isFile } from './lesson-folders.ts'
 import { lookUp } from './lesson-names.ts'
 import { readYaml } from './yaml.ts'
@@ -41,8 +42,7 @@ const titleOf = ({ id, title, module }: CoursePart): string =>
 
 function describe({ id, isBuiltIn, title, folder }: CourseLesson, builtIn: readonly string[]): CatalogueLesson {
   const text = textAt(join(folder, 'lesson.md'))
-  const [, front = ''] = /^---\r?\n([\s\S]*?)\r?\n---\s*$/m.exec(text) ?? []
-  const head = readYaml(front, headSchema, '', []).data ?? { title: id, summary: '', minutes: 0 }
+  const head = peekAtFront(text, headSchema) ?? { title: id, summary: '', minutes: 0 }
   const linked = [...text.matchAll(/\]\(lesson:([^)]+)\)/g)].flatMap(([, name]) => lookUp(name!, { own: [], builtIn }))
   const earlier = builtIn.slice(0, Math.max(0, builtIn.indexOf(id)))
   const buildsOn = earlier.filter((one) => linked.some((to) => to.id === one))

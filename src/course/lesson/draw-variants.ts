@@ -3,9 +3,9 @@ import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { withDrawn } from '../../contract/drawn-values.ts'
 import { listed, nearest } from '../../lab/problems.ts'
+import { peekAtFront } from './frontmatter.ts'
 import { foldersUnder, filesUnder } from './overlay.ts'
 import { drawSchema } from './schema.ts'
-import { readYaml } from './yaml.ts'
 
 /** What a lesson draws for each learner: the possible values by their names. */
 export type Draw = Record<string, (string | number)[]>
@@ -17,9 +17,10 @@ const FOLDER = 'drawn'
 
 /** Reads `draw` from the frontmatter. The rest may be valid only once the values are in their places. */
 export function drawIn(files: Files): Draw | null {
-  const [, front] = /^---\r?\n([\s\S]*?)\r?\n---\s*$/m.exec(textOf(files, 'lesson.md') ?? '') ?? []
-  if (front === undefined || !/^draw:/m.test(front)) return null
-  return readYaml(front, z.looseObject({ draw: drawSchema }), 'lesson.md', []).data?.draw ?? null
+  const source = textOf(files, 'lesson.md') ?? ''
+  // The editor asks after every keystroke, and most lessons draw nothing.
+  if (!/\bdraw["']?\s*:/.test(source)) return null
+  return peekAtFront(source, z.object({ draw: drawSchema }))?.draw ?? null
 }
 
 /** The values of each variant. The first has the first value of every name. */

@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import * as z from 'zod/mini'
+import * as z from 'zod'
 import { contentOf, fileEditsSchema, type Files } from '../../contract/files.ts'
+import { peekAtFront } from './frontmatter.ts'
 import { entriesIn, isFolder } from './lesson-folders.ts'
 import { EARLIER_EDITIONS } from '../../contract/earlier-editions.ts'
 
@@ -17,6 +18,8 @@ const archivedSchema = z.object({
   files: fileEditsSchema,
 })
 export type ArchivedEdition = z.infer<typeof archivedSchema>
+
+const basesSchema = z.object({ template: z.string().optional(), continues: z.string().optional() })
 
 /**
  * Mutants and reviews belong to no edition, since neither learners' work nor grades depend on them. Nor do the archives
@@ -81,12 +84,11 @@ export class EditionArchive {
     const path = `lessons/${id}/lesson.md`
     const archived = this.#differences(edition)[path]
     const text = typeof archived === 'string' ? archived : readFileSync(join(this.root, path), 'utf8')
-    const [, front = ''] = text.split(/^---\s*$/m, 2)
-    const valueOf = (key: string): string[] => new RegExp(`^${key}: *(\\S+)`, 'm').exec(front)?.slice(1) ?? []
+    const { template, continues } = peekAtFront(text, basesSchema) ?? {}
     return [
       `lessons/${id}`,
-      ...valueOf('template').map((name) => `sandbox-templates/${name}`),
-      ...valueOf('continues').flatMap((earlier) => this.foldersOf(edition, earlier)),
+      ...(template ? [`sandbox-templates/${template}`] : []),
+      ...(continues ? this.foldersOf(edition, continues) : []),
     ]
   }
 

@@ -1,3 +1,4 @@
+import type * as z from 'zod'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { frontmatterSchema, type Frontmatter } from './schema.ts'
 import { readYaml } from './yaml.ts'
@@ -12,12 +13,22 @@ export interface Front {
   bodyLine: number
 }
 
-/** Splits a lesson.md at its --- lines and reads the frontmatter between them. */
-export function readFront(source: string, file: string, problems: SourceProblem[]): Front {
+/** `end`: the index of the line that closes the frontmatter, or -1. */
+function split(source: string): { lines: string[]; begins: boolean; end: number } {
   const lines = source.replace(/^\uFEFF/, '').split(/\r?\n/)
   const isRule = (line: string | undefined): boolean => /^---\s*$/.test(line ?? '')
-  const end = lines.findIndex((line, i) => i > 0 && isRule(line))
-  const begins = isRule(lines[0])
+  return { lines, begins: isRule(lines[0]), end: lines.findIndex((line, i) => i > 0 && isRule(line)) }
+}
+
+/** Reads only the keys in `schema`, or returns null. It is left to `readFront` to report mistakes. */
+export function peekAtFront<S extends z.ZodObject>(source: string, schema: S): z.output<S> | null {
+  const { lines, begins, end } = split(source)
+  return begins && end > 0 ? readYaml(lines.slice(1, end).join('\n'), schema, '', []).data : null
+}
+
+/** Splits a lesson.md at its --- lines and reads the frontmatter between them. */
+export function readFront(source: string, file: string, problems: SourceProblem[]): Front {
+  const { lines, begins, end } = split(source)
   if (!begins || end < 0) {
     problems.push({
       file,

@@ -37,7 +37,7 @@ export function readYaml<S extends z.ZodObject>(
   }
   const result = schema.safeParse(value ?? {})
   const issues = (result.error?.issues ?? []).flatMap(withinUnion)
-  const misspelt = issues.flatMap((issue) => (issue.code === 'unrecognized_keys' ? pythonCommandOf(issue, schema) : []))
+  const misspelt = issues.flatMap((issue) => (issue.code === 'unrecognized_keys' ? intendedKeysOf(issue, schema) : []))
   for (const issue of issues) {
     // The key exists but is misspelt, which is already reported.
     if (isMissing(issue) && misspelt.includes(issue.path.join('.'))) continue
@@ -60,7 +60,7 @@ const keysFor = (issue: UnknownKeys, schema: z.ZodObject): string[] =>
   (issue as UnknownKeyIssue).known ?? keysAt(schema, issue.path)
 
 /** The dotted paths of the keys that were probably meant by misspelt ones. */
-const pythonCommandOf = (issue: UnknownKeys, schema: z.ZodObject): string[] =>
+const intendedKeysOf = (issue: UnknownKeys, schema: z.ZodObject): string[] =>
   issue.keys
     .flatMap((name) => nearest(name, keysFor(issue, schema)) ?? [])
     .map((name) => [...issue.path, name].join('.'))
@@ -93,7 +93,18 @@ function explain(
   return [{ file, line: lineOf(issue.path), key, message, help: helpAt(schema, issue.path) }]
 }
 
-/** If YAML reads a number or a boolean where text is expected, quotes are missing. */
+/** Zod's types, as an author of YAML knows them. */
+const KINDS: Record<string, string> = {
+  string: 'text',
+  number: 'a number',
+  int: 'a whole number',
+  boolean: '`true` or `false`',
+  array: 'a list',
+  object: 'a map',
+  record: 'a map',
+}
+
+/** A value of the wrong type often comes from quotes that are missing, or that should not be there. */
 function wordsFor(message: string): string {
   if (message === 'Invalid input') return 'this is not a value that fits here'
   const [, wanted = '', got = ''] = /expected (\w+), received (\w+)$/.exec(message) ?? []
@@ -101,7 +112,11 @@ function wordsFor(message: string): string {
     return `a text is expected, and YAML reads this as a ${got}: put it in quotes`
   if (wanted === 'string' && got === 'object')
     return 'a text is expected, and YAML reads this as a map: if it has a colon, put it in quotes'
-  return wanted === '' ? message : `expected ${wanted}, and this is ${got}`
+  if (wanted === '') return message
+  const rule = `this must be ${KINDS[wanted] ?? wanted}`
+  if (got === 'null') return `${rule}, but it is empty`
+  if (got === 'string' && (wanted === 'number' || wanted === 'boolean')) return `${rule}, without quotes or other text`
+  return wanted === 'int' ? rule : `${rule}, not ${KINDS[got] ?? got}`
 }
 
 /** The schema at a path, through arrays, defaults and optionals; null if the path is not in the schema. */

@@ -6,6 +6,7 @@ import { placeSecondHalves } from '../../../src/cli/new/second-halves.ts'
 import { coreIn, editionsOf } from '../../../src/contract/course-editions.ts'
 import { readCourse } from '../../../src/course/lesson/course.ts'
 import { textOfCourse } from '../../../src/course/lesson/course-text.ts'
+import { drawIn } from '../../../src/course/lesson/draw-variants.ts'
 import { loadLesson, loadLessons } from '../../../src/course/lesson/load.ts'
 import { outlineOf } from '../../../src/course/lesson/outline.ts'
 import { lesson, splitCourse } from '../../cli/course.ts'
@@ -115,6 +116,10 @@ describe('[D8] the parts of a course.yaml', () => {
     ['- mine\n- {title: 週, lessons: [faultline/retries]}', 3, /needs an id/],
     ['- faultline/models', 1, /01-mine\/01-hello is in none of the parts Add 01-mine to `parts`.*drafts/],
     ['- part: mine\n  lessons: [faultline/retries]', 2, /in none of the parts Add 01-mine\/01-hello to the `lessons`/],
+    ['- mine\nedition: "2"', 3, /this must be a number, without quotes/],
+    ['- mine\nedition: 1.5', 3, /this must be a whole number/],
+    ['- mine\ndrafts: hello', 3, /this must be a list, not text/],
+    ['- mine\ndrafts:', 3, /this must be a list, but it is empty/],
     ['- mine\ndrafts: [helo]', 3, /no folder of yours named helo Did you mean hello\?/],
   ])('name the line, the cause and the way out: %j', (parts, line, said) => {
     const { problems } = readCourse(courseOf(`parts:\n${parts}\n`, MINE))
@@ -323,4 +328,11 @@ describe('[D24] the second half of a split lesson', () => {
       { without: ['functions'] },
     ])
   })
+})
+
+it('[D20] finds a template and drawn values however the frontmatter is written', () => {
+  const text = '--- \ntemplate: "fastapi-pair"\n"draw": {item: [cup, pot]}\n---\n'
+  const archive = new EditionArchive(courseOf('', { 'lessons/01-mine/01-hello/lesson.md': text }))
+  expect(archive.foldersOf(1, '01-mine/01-hello')).toContain('sandbox-templates/fastapi-pair')
+  expect(drawIn({ 'lesson.md': text })).toEqual({ item: ['cup', 'pot'] })
 })
