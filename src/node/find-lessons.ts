@@ -4,7 +4,7 @@ import type { SourceProblem } from '../contract/lab.ts'
 import type { OutsideWorld } from '../contract/world.ts'
 import { catalogueOf, type CataloguePart } from '../course/lesson/catalogue.ts'
 import { BUILT_IN_LESSONS, readCourse, type Course, type CourseLesson } from '../course/lesson/course.ts'
-import { isFile, isFolder } from '../course/lesson/lesson-folders.ts'
+import { isFile, isFolder, misplacedLessons } from '../course/lesson/lesson-folders.ts'
 import { loadLesson, loadWorld, type LessonOnDisk } from '../course/lesson/load.ts'
 import {
   fullName,
@@ -19,6 +19,8 @@ import {
 import { listed } from '../lab/problems.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { isUnpackedEdition } from '../course/lesson/edition-folders.ts'
+import { plain } from '../lib/terminal-text.ts'
+import { warnOnce } from './warnings.ts'
 
 /** How commands find the course and the lessons that their arguments name. */
 export interface LessonLocation {
@@ -41,9 +43,17 @@ export const withoutRepeats = (problems: readonly SourceProblem[]): SourceProble
  */
 export function openCourse(courseDir: string, which: 'fatal' | 'problems' = 'fatal'): Course {
   const course = readCourse(courseDir)
+  warnOfMisplaced(course)
   if (course[which].length > 0 && (course.isListed || course.lessons.length === 0))
     throw new UsageError('course.yaml cannot be used:', problemsUnder(course.folder, course[which]))
   return course
+}
+
+export function warnOfMisplaced({ folder }: Course): void {
+  // Commands also take the folder of a part.
+  if (path.basename(path.resolve(folder)) !== 'lessons') return
+  for (const lesson of misplacedLessons(folder))
+    warnOnce(plain(`warning: the lesson in ${lesson} is left out. Move it to ${path.join(folder, 'PART', 'LESSON')}.`))
 }
 
 export const placeIn = (course: Course, { folder, isBuiltIn }: CourseLesson): LessonLocation =>
@@ -91,6 +101,11 @@ export function builtInParts(names: readonly string[]): CataloguePart[] {
     if (name === 'faultline' || name === PREFIX) return all
     const [found] = lookUp(name, library)
     if (found) return all.filter(({ id }) => id === found.id)
+    const part = all.find(({ lessons }) => lookUp(name, { own: [], builtIn: lessons.map(({ id }) => id) }).length > 0)
+    if (part)
+      throw new UsageError(
+        `${name} is a lesson. Name its part, ${PREFIX}${shortName(part.id)}; a course chooses single lessons in its course.yaml.`,
+      )
     const near = suggestionFor(name, library)
     const help = near ? `Did you mean ${near}?` : `The parts: ${listed(all.map(({ id }) => PREFIX + shortName(id)))}.`
     throw new UsageError(`there is no built-in part ${name}. ${help}`)

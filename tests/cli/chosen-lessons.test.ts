@@ -73,6 +73,21 @@ it('[D8] starts from built-in parts, and lists what is added to it', async () =>
   expect(fs.readFileSync(path.join(dir, 'lessons/course.yaml'), 'utf8')).toContain('faultline/bulkheads # Bulkheads')
 })
 
+it('[D8] says which lessons a course leaves out, and which part a lesson is in', async () => {
+  const dir = at({
+    'lessons/course.yaml': 'parts: [faultline/resilience]\n',
+    'lessons/01-mine/01-unnamed/lesson.md': '',
+    'lessons/shallow/lesson.md': '',
+    'lessons/unzipped/lessons/01-mine/01-deep/lesson.md': '',
+  })
+  const { code, stderr } = await faultline(dir, 'lessons')
+  expect(stderr).toMatch(/shallow is left out[^]*01-deep is left out[^]*01-unnamed is in none of the parts/)
+  expect(code).toBe(0)
+  expect((await faultline(dir, 'new', 'course', 'other', 'Other', '--from', 'faultline/timeouts')).stderr).toContain(
+    'is a lesson. Name its part, faultline/resilience',
+  )
+})
+
 it('[D10] checks a built-in lesson by its name, and --fix leaves it alone', async () => {
   const { code, stdout } = await faultline(
     courseWith(COURSE),

@@ -2,8 +2,9 @@ import { catalogueOf, type CatalogueLesson, type CataloguePart } from '../../cou
 import { BUILT_IN_LESSONS, readCourse } from '../../course/lesson/course.ts'
 import { fullName, PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
 import { plural } from '../../lib/plural.ts'
-import { OK } from '../../node/errors.ts'
-import { builtInParts, courseAt } from '../../node/find-lessons.ts'
+import { OK, problemText } from '../../node/errors.ts'
+import { builtInParts, courseAt, problemsUnder } from '../../node/find-lessons.ts'
+import { warn } from '../../node/warnings.ts'
 import { dim, say, sayJson, strong } from '../output/print.ts'
 import { plain } from '../../lib/terminal-text.ts'
 
@@ -34,6 +35,7 @@ export function lessonsCommand(names: string[], { course, json }: LessonsCommand
   say('Choose them under `parts` in lessons/course.yaml (docs/teaching/COURSES.md).')
   const own = courseAt(course)
   if (own.isListed) sayCourse(catalogueOf(own))
+  for (const problem of problemsUnder(own.folder, own.problems)) warn(plain(`warning: ${problemText(problem)}`))
   return OK
 }
 

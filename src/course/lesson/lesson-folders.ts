@@ -1,4 +1,5 @@
 import { readdirSync, statSync, type Dirent, type Stats } from 'node:fs'
+import { join } from 'node:path'
 
 const PASSED_OVER = /^(__pycache__|node_modules|\.pytest_cache|\.git|\.DS_Store|\.venv|faultline\.lock)$|\.pyc$/
 
@@ -12,6 +13,12 @@ export const foldersIn = (folder: string): string[] =>
   entriesIn(folder)
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
+
+/** The lessons below a course's lessons/ that are not at PART/LESSON, so that the course does not have them. */
+export function misplacedLessons(folder: string, depth = 0): string[] {
+  if (isFile(join(folder, 'lesson.md'))) return depth === 2 ? [] : [folder]
+  return foldersIn(folder).flatMap((name) => misplacedLessons(join(folder, name), depth + 1))
+}
 
 export const isFolder = (path: string): boolean => statOf(path)?.isDirectory() ?? false
 export const isFile = (path: string): boolean => statOf(path)?.isFile() ?? false

@@ -14,7 +14,7 @@ import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { siteVersions } from '../../grading/editions/course.ts'
-import { problemsUnder, withoutRepeats } from '../../node/find-lessons.ts'
+import { problemsUnder, warnOfMisplaced, withoutRepeats } from '../../node/find-lessons.ts'
 import { authoringFiles } from './authoring-files.ts'
 import type { Look } from './branding.ts'
 import { noteOnEditions, noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
@@ -49,6 +49,7 @@ export async function siteCourse(
   { some, solutions = true, dealsExams }: SiteOptions = {},
 ): Promise<SiteCourse> {
   const read = readCourse(root)
+  warnOfMisplaced(read)
   const { settings: course, folder } = read
   const all = some ?? (await loadLessons(root))
   const whole = all.filter((one) => one.problems.length === 0)
