@@ -140,10 +140,20 @@ function told(findings: Finding[]): string[] {
   })
 }
 
-function summaryOf({ kind }: Variant, { results, points, pointsMax }: Verdict): string {
+function summaryOf({ kind }: Variant, { results, ...score }: Verdict): string {
   const names = new Set(results.map(nameOf))
   const failed = new Set(failing(results).map(nameOf))
   if (kind === 'step') return `passes ${plural(names.size - failed.size, 'check')}`
-  if (failed.size === 0) return `passes all ${names.size} checks, ${points} of ${pointsMax} points`
-  return kind === 'mutant' ? `fails ${[...failed].join(', ')}` : `fails ${failed.size} of ${names.size} checks`
+  if (kind === 'mutant' && failed.size > 0) return `fails ${[...failed].join(', ')}`
+  return tallyOf(failed.size, names.size, score)
+}
+
+/** Says how many of `count` checks fail, or else what passing them earns. */
+export function tallyOf(
+  failed: number,
+  count: number,
+  { points, pointsMax }: Pick<Verdict, 'points' | 'pointsMax'>,
+): string {
+  const checks = count === 1 ? 'the only check' : `${failed > 0 ? `${failed} of` : 'all'} ${count} checks`
+  return failed > 0 ? `fails ${checks}` : `passes ${checks}, ${points} of ${plural(pointsMax, 'point')}`
 }

@@ -39,6 +39,14 @@ const problems = (
 ): string[] => judge(variant(more), verdictOf(results, ''), logOf).problems
 
 describe('a judgement', () => {
+  it.each([
+    ['passed', 'passes the only check, 1 of 1 point'],
+    ['failed', 'fails the only check'],
+  ] as const)('speaks of a single check that has %s', (outcome, summary) => {
+    const verdict = verdictOf([result('test_a', 1, { outcome })], '')
+    expect(judge(variant({ kind: 'solution' }), verdict, () => '')).toMatchObject({ summary })
+  })
+
   it('tells one thing once, for all its seeds, and whose log it was', () => {
     const results = [1, 2, 3].map((seed) => result('test_a', seed))
     expect(problems(results, { kind: 'solution' }, () => 'orders ended its stderr with:\n  KeyError')).toEqual([

@@ -1,5 +1,6 @@
 import path from 'node:path'
 import type { Cache } from '../../authoring/cache-port.ts'
+import { tallyOf } from '../../authoring/judge-variant.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
 import { RANDOM_RUNS } from '../../contract/grade.ts'
 import { lessonIn, readCourse } from '../../course/lesson/course.ts'
@@ -64,11 +65,7 @@ function reportOf(name: string, grade: Grade, wallMs: number): VariantReport {
   const { points, pointsMax, problem, checks } = grade
   const [{ failures }, count] = [proofOf(grade), summariesOf(checks).length]
   const [ok, broken] = [failures.length === 0, problem !== '']
-  const summary = broken
-    ? 'the checks could not run'
-    : ok
-      ? `passes all ${count} checks, ${points} of ${pointsMax} points`
-      : `fails ${failures.length} of ${count} checks`
+  const summary = broken ? 'the checks could not run' : tallyOf(failures.length, count, grade)
   const problems = broken ? [problem] : failures
   return { kind: 'solution', name, ok, broken, summary, problems, points, pointsMax, wallMs, results: [] }
 }
