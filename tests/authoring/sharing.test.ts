@@ -2,15 +2,17 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { unzipSync } from 'fflate'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { draftOf, folderOf } from '../../src/authoring/editing/draft.ts'
 import { exampleDraft } from '../../src/authoring/editing/new-drafts.ts'
 import { asShared, forLearners, withSolutionToWrite } from '../../src/authoring/sharing/for-learners.ts'
 import { readLessonLink, SHARED_PATH, writeLessonLink } from '../../src/authoring/sharing/link.ts'
 import { courseAround, isOfLesson, lessonAt, lessonsAmong } from '../../src/authoring/sharing/on-disk.ts'
 import { LIBRARY_FILE } from '../../src/contract/authoring-library.ts'
+import { textsOf } from '../../src/contract/files.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { readUntrusted } from '../../src/course/lesson/untrusted/read-folder.ts'
+import { readWithheld } from '../../src/grading/grading-yaml.ts'
 import { listFiles } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { listFolder } from '../../src/page/app/import/folder.ts'
@@ -18,6 +20,7 @@ import { sift } from '../../src/page/app/import/skip-files.ts'
 import { readUpload } from '../../src/page/authoring/stores/read-upload.ts'
 import { zipOf } from '../../src/page/ui/workbench/zip.ts'
 import { authoringFiles } from '../../src/publish/site/authoring-files.ts'
+import { folder as onDisk } from '../cli/faultline.ts'
 import { around } from './drafts.ts'
 
 const LESSONS = path.join(ROOT, 'lessons')
@@ -49,6 +52,13 @@ describe('[AU10] the folder', () => {
     const [place] = lessonsAmong(Object.keys(course))
     expect(lessonAt(place!, course, '')).toEqual(EXAMPLE)
     expect(lessonAt('', EXAMPLE.files, 'My lesson (2)').id).toBe('01-own-lessons/my-lesson-2')
+  })
+
+  it('has a folder that --withheld accepts', async () => {
+    const { dir, remove } = onDisk(textsOf(courseAround(EXAMPLE)))
+    onTestFinished(remove)
+    const { checks } = await readWithheld(path.join(dir, 'withheld'), [EXAMPLE.id])
+    expect(Object.values(checks(EXAMPLE.id))).toEqual(Object.values(EXAMPLE.withheld))
   })
 
   it('has the withheld checks that lie under its part’s name', () => {

@@ -16,6 +16,7 @@ export function courseAround({ id, files, withheld }: LessonFolder): Files {
     [`lessons/${part}/module.yaml`]: `title: ${JSON.stringify(title.charAt(0).toUpperCase() + title.slice(1))}\n`,
     ...under(`lessons/${id}`, files),
     ...under(`${WITHHELD_FOLDER}/${name}`, withheld),
+    ...(Object.keys(withheld).length > 0 && { [`${WITHHELD_FOLDER}/grading.yaml`]: '' }),
   }
 }
 
