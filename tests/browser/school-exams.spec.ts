@@ -135,6 +135,7 @@ test('[SC35] [SC37] [SC38] [SC39] [SC76] [SC77] an instructor gives extra time, 
   await except('Extra time for all…', 2)
   await setOpening(null)
   await expect(candidate.getByText('You have 12 minutes')).toBeVisible({ timeout: 30_000 })
+  await expect(candidate.getByText('at most 4 ordinary customers')).toBeVisible()
 
   await beginExam(candidate)
   await repair(candidate, await readTask(candidate, 1))

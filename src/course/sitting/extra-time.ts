@@ -2,6 +2,12 @@ import { SECOND } from '../../lib/time.ts'
 import { endOf } from './ending.ts'
 import { MINUTE, releasesOf, type Plan } from './plan.ts'
 
+/** The rules of a sitting of so many `minutes`, once it has `extra` ones. */
+export const rulesWithExtraTime = <R extends { budget: number }>(rules: R, minutes: number, extra: number): R => ({
+  ...rules,
+  budget: rules.budget + Math.ceil((rules.budget * extra) / minutes),
+})
+
 /**
  * [SC37] A sitting with extra time. Its tasks arrive as they always do, so time can be added while it runs. Whatever is
  * measured against the clock grows in proportion, and is rounded up: the moment by which each repair is in time, and
@@ -14,7 +20,7 @@ export function withExtraTime(plan: Plan, minutes: number): Plan {
   return {
     ...plan,
     limit,
-    rules: { ...plan.rules, budget: plan.rules.budget + Math.ceil(shareOf(plan.rules.budget)) },
+    rules: rulesWithExtraTime(plan.rules, plan.limit / MINUTE, minutes),
     tasks: plan.tasks.map((task) => {
       const secondsUntilDue = (task.mailed + task.minutes * MINUTE) / SECOND
       return { ...task, minutes: task.minutes + Math.ceil(shareOf(secondsUntilDue) / 60) }

@@ -2,6 +2,7 @@ import { useCallback, useState, type ReactNode } from 'react'
 import { Link, useLocation } from 'wouter'
 import type { Lesson } from '../../../../contract/lesson.ts'
 import type { Exam, Reopened } from '../../../../contract/school-exams.ts'
+import { rulesWithExtraTime } from '../../../../course/sitting/extra-time.ts'
 import { countText } from '../../../../views/reducers/units.ts'
 import { useAppStores } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
@@ -125,7 +126,8 @@ function Begin(props: Place & { lesson: Lesson; loadProblem: string; onBegun(): 
     navigate(`/sitting/${lesson.id}`, { replace: true })
     onBegun()
   }
-  const own = { ...lesson, minutes: lesson.minutes + exam.extraMinutes }
+  const sitting = rulesWithExtraTime(lesson.sitting!, lesson.minutes, exam.extraMinutes)
+  const own = { ...lesson, sitting, minutes: lesson.minutes + exam.extraMinutes }
   return (
     <Conditions title={lesson.title} lesson={own} day={undefined} isDealt onBegin={() => isBusy || run(begin)}>
       <ClassChoice />
