@@ -212,6 +212,35 @@ test('[AU6] [AU8] mutate finds a weak check, and a finding becomes an exercise',
   await shot(page, 'finding')
 })
 
+test('[AU4] a draft opens behind a placeholder, and no message is in the author’s way', async ({ page }) => {
+  const zip = test.info().outputPath('notes.zip')
+  fs.writeFileSync(zip, zipOf({ 'notes.txt': 'No lesson.' }, 'notes'))
+  const notices = page.getByRole('region', { name: 'Notices' })
+  const seen = Promise.withResolvers<void>()
+  await page.goto('./#/write')
+  await choose(page, 'Open a zip', zip)
+  // A message stays for as long as the pointer is on it.
+  await notices.hover()
+  await page.route('**/DraftLoader-*.js', (route) => seen.promise.then(() => route.continue()))
+  await button(page, 'Two services').press('Enter')
+  await expect(page.getByRole('status', { name: 'Loading Lesson' })).toBeVisible(SLOW)
+  seen.resolve()
+  await editorReady(page)
+  await expect(notices).toHaveCount(0)
+
+  await show(page, 'Solution')
+  await change(page, 'api/main.py', solve)
+  await expect(table(page)).toContainText('No check tells the starter from the solution', SLOW)
+  await button(table(page), 'Pause checking').click()
+  await button(page, 'Publish').click()
+  await expect(page.getByRole('dialog')).toContainText('Checking is paused in the editor.', SLOW)
+  await page.keyboard.press('Escape')
+  await choose(page, 'Picture', path.join(ROOT, 'public/icon-192.png'))
+  const [message, tool] = [await notices.boundingBox(), await button(page, 'Add from the lab').boundingBox()]
+  expect(message!.y).toBeGreaterThan(tool!.y + tool!.height)
+  await shot(page, 'message')
+})
+
 test('[AU6] the table runs withheld checks as grading does: in a class, and under a public file’s name', async ({
   page,
 }) => {

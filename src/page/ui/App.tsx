@@ -6,6 +6,7 @@ import { Guard } from './design/Guard.tsx'
 import { Broken } from './pages/Broken.tsx'
 import { LazyCourseIndex } from './pages/LazyCourseIndex.tsx'
 import { LessonLoader } from './pages/LessonLoader.tsx'
+import { LessonSkeleton } from './pages/LessonSkeleton.tsx'
 import { NotFound } from './pages/NotFound.tsx'
 import { TopBars } from './TopBars.tsx'
 import { useTheme } from './common/theme.ts'
@@ -201,7 +202,7 @@ function Routes() {
         </Suspense>
       </Route>
       <Route path={/^\/(write|shared)(\/|$)/}>
-        <Suspense>
+        <Suspense fallback={<LessonSkeleton title="Lesson" />}>
           <Authoring />
         </Suspense>
       </Route>

@@ -1,5 +1,5 @@
 import { FileArchive, FolderOpen } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { draftOf } from '../../../authoring/editing/draft.ts'
 import { copyDraft, exampleDraft } from '../../../authoring/editing/new-drafts.ts'
@@ -9,7 +9,7 @@ import { messageOf } from '../../../lib/error-message.ts'
 import { BackupLine } from '../../ui/backup/BackupLine.tsx'
 import { useTitle } from '../../ui/common/use-title.ts'
 import { CourseHeader } from '../../ui/course/CourseHeader.tsx'
-import { Button, toast, Toasts } from '../../ui/design/index.ts'
+import { Button, closableToast, toast, Toasts } from '../../ui/design/index.ts'
 import { ProjectList } from '../../ui/playground/ProjectList.tsx'
 import { Templates } from '../../ui/playground/Templates.tsx'
 import type { Upload } from '../stores/authoring.ts'
@@ -30,12 +30,15 @@ export default function Home() {
   const authoring = useAuthoring()
   const [, navigate] = useLocation()
   useEffect(() => void authoring.tidy().catch(() => {}), [authoring])
+  const closeFailure = useRef(() => {})
+  useEffect(() => () => closeFailure.current(), [])
   const start: Start = async (make) => {
+    closeFailure.current()
     try {
       const draft = await make()
       if (draft) navigate(`/write/${await authoring.create(draft)}`)
     } catch (error) {
-      toast(messageOf(error), 'failed')
+      closeFailure.current = closableToast(messageOf(error), 'failed')
     }
   }
   return (

@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'react'
 import { Route, Switch } from 'wouter'
+import { LessonSkeleton } from '../../ui/pages/LessonSkeleton.tsx'
 import { NotFound } from '../../ui/pages/NotFound.tsx'
 import type { Authoring } from '../stores/authoring.ts'
 import { AuthoringContext } from './context.ts'
@@ -14,7 +15,7 @@ const SharedLesson = lazy(() => import('./SharedLesson.tsx'))
 export function Pages({ authoring }: { authoring: Authoring }) {
   return (
     <AuthoringContext value={authoring}>
-      <Suspense>
+      <Suspense fallback={<LessonSkeleton title="Lesson" />}>
         <Switch>
           <Route path="/write">
             <Home />

@@ -3,7 +3,7 @@ import { useStore } from 'zustand/react'
 import { WITHHELD } from '../../../contract/withheld.ts'
 import { followsResults } from '../../../authoring/editing/mutant-files.ts'
 import { checkNamesOf } from '../../../authoring/editing/view.ts'
-import type { Files } from '../../../contract/files.ts'
+import { isSame, type Files } from '../../../contract/files.ts'
 import type { LoadedLesson } from '../../../contract/lesson.ts'
 import { untestedChecks } from '../../../course/lesson/publish-requirements.ts'
 import { foldersUnder } from '../../../course/lesson/overlay.ts'
@@ -150,9 +150,8 @@ function Result({ line, result, isEarlier }: { line: Line; result: Row | undefin
   const draft = useDraft()
   const command = useCommand()
   const { kind, name } = line
-  const isShowable =
-    (kind === 'starter' || kind === 'solution' || kind === 'mutant') &&
-    !draft.state.getState().reading.loaded.lesson.sitting
+  const { lesson } = draft.state.getState().reading.loaded
+  const isShowable = (kind === 'starter' || kind === 'solution' || kind === 'mutant') && !lesson.sitting
   const show = () => focusOn(draft, kind === 'mutant' ? { kind, name } : { kind: kind as 'starter' })
   const title = TITLES[kind](name)
   const isCaught = result?.results.some(({ outcome }) => outcome === 'failed') ?? false
@@ -179,7 +178,7 @@ function Result({ line, result, isEarlier }: { line: Line; result: Row | undefin
         </p>
         {result?.ok === false && !isEarlier && (
           <>
-            {problemsOf(result).map((problem) => (
+            {problemsOf(result, lesson).map((problem) => (
               <p key={problem} className={styles.why}>
                 <InlineCode text={problem} />
               </p>
@@ -209,10 +208,12 @@ function Result({ line, result, isEarlier }: { line: Line; result: Row | undefin
 }
 
 /** The command's advice names files and options. Where nothing fails that should, this names the editor's own ways. */
-function problemsOf({ kind, broken, results, problems }: Row): string[] {
+function problemsOf({ kind, broken, results, problems }: Row, { start, solution }: LoadedLesson['lesson']): string[] {
   if (broken || results.some(({ outcome }) => outcome !== 'passed')) return problems
   if (kind === 'mutant') return ['Add a check that it fails. If it is correct after all, delete it.']
   if (kind !== 'starter') return problems
+  if (Object.entries(solution).some(([path, file]) => !isSame(file, start[path])))
+    return ['No check tells the starter from the solution. Add one that only the solution passes.']
   return [
     'Learners have nothing to do yet. Write their part in the solution, or take it out of the starter. Then add a check for it.',
   ]

@@ -38,7 +38,9 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
           <p className={styles.warning} role="status">
             {status === 'running'
               ? 'The lesson is still being checked.'
-              : 'The lesson is not proved to work: see the table under its text.'}
+              : status === 'paused' && isSound
+                ? 'Checking is paused in the editor.'
+                : 'The lesson is not proved to work: see the table under its text.'}
           </p>
         )}
         <FolderName id={folder.id} />

@@ -171,7 +171,7 @@ function aboutCheck({ passes, fields, drawn, setUp }: FittedCheck): string {
   return [
     'Added the check, which the solution passes.',
     setUp.length > 0 && 'It first repeats your earlier steps, on which it depends.',
-    drawn.length > 0 && `It varies ${drawn.map(({ key }) => key).join(', ')} from run to run.`,
+    drawn.length > 0 && `It draws other values for ${drawn.map(({ key }) => `“${key}”`).join(', ')} on each seed.`,
     !fields && 'It does not compare whole bodies, because the solution returned others.',
   ]
     .filter(Boolean)

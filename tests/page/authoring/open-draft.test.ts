@@ -1,0 +1,56 @@
+import { expect, it, onTestFinished } from 'vitest'
+import { exampleDraft } from '../../../src/authoring/editing/new-drafts.ts'
+import { textOf } from '../../../src/contract/files.ts'
+import { createAuthoring } from '../../../src/page/authoring/stores/authoring.ts'
+import type { Library } from '../../../src/page/authoring/stores/library.ts'
+import { keepMutation } from '../../../src/page/authoring/stores/mutants.ts'
+import type { Survivor } from '../../../src/page/authoring/stores/mutations.ts'
+import { openDraft } from '../../../src/page/authoring/stores/open-draft.ts'
+import { createStores } from '../../../src/page/stores/index.ts'
+import { around } from '../../authoring/drafts.ts'
+import { fakeBrowser, lesson, settle } from '../stores/fakes.ts'
+
+const MAIN = 'orders/main.py'
+const SOLUTION = `solution/${MAIN}`
+const EXAMPLE = exampleDraft('Hello')
+const SOLVED = textOf(EXAMPLE, SOLUTION)!
+
+const library: Library = {
+  templates: around.templates,
+  worlds: {},
+  builtIn: [],
+  sources: [],
+  filesOf: async () => undefined,
+  around: () => around,
+}
+
+async function open() {
+  const { ports } = fakeBrowser().tab()
+  const app = createStores({ cards: [], loadLesson: async () => lesson }, ports)
+  const authoring = { ...createAuthoring(app, ports, () => expect.unreachable()), library: async () => library }
+  const draft = await openDraft(await authoring.create(EXAMPLE), authoring, expect.unreachable)
+  draft.proof.getState().setPaused(true)
+  onTestFinished(() => draft.dispose())
+  return { draft, stored: (await ports.projects()).drafts }
+}
+
+it('[AU4] keeps this tab’s edits in the history when the author uses the other tab’s', async () => {
+  const { draft, stored } = await open()
+  await stored.save({ lessonId: draft.lesson.id, version: 1, edits: { [SOLUTION]: 'theirs' }, open: [], active: '' }, 0)
+  draft.write({ [SOLUTION]: 'mine' })
+  draft.autosave.flushNow()
+  await settle()
+  expect(draft.files.getState().hold).toBe('conflict')
+  await draft.autosave.yieldToOther()
+  expect(draft.files.getState().files[SOLUTION]).toBe('theirs')
+  expect((await draft.history.load()).map(({ edits }) => edits[SOLUTION])).toContain('mine')
+})
+
+it('[AU6] keeps only the mistake that mutate found, although the solution has changed since', async () => {
+  const { draft } = await open()
+  const source = SOLVED.replace('"world"', '"moon"')
+  const found: Partial<Survivor> = { file: MAIN, line: 1, what: 'another text', source, solved: { [MAIN]: SOLVED } }
+  draft.write({ [SOLUTION]: `# Added since.\n${SOLVED}` })
+  await keepMutation(draft, found as Survivor)
+  expect(draft.workspace.getState().files[MAIN]).toBe(`# Added since.\n${source}`)
+})
