@@ -34,7 +34,7 @@ export function createProgress(
   return createStore<ProgressState>()((set, get) => {
     const take = (progress: LessonProgress): LessonProgress => {
       const before = get().byLesson[progress.lessonId]
-      const best = before === undefined ? progress : bestOf(before, progress)
+      const best = before === undefined ? progress : bestOf(before, progress, cards)
       set({ byLesson: { ...get().byLesson, [progress.lessonId]: best } })
       return best
     }
@@ -42,7 +42,7 @@ export function createProgress(
       take(progress)
       // Another tab may have stored a result for this lesson, so read it before replacing it.
       const stored = (await read().catch(() => [])).find(({ lessonId }) => lessonId === progress.lessonId)
-      const best = take(stored === undefined ? progress : bestOf(stored, progress))
+      const best = take(stored === undefined ? progress : bestOf(stored, progress, cards))
       try {
         await storage.save(best)
       } catch {
@@ -108,11 +108,12 @@ function progressOf(lessonId: string, verdict: Verdict): LessonProgress {
  * Returns the better of two results of one lesson, or the later if they are equal. Completed exercises, reviews,
  * and the date and edition of the first pass, are kept.
  */
-function bestOf(before: LessonProgress, now: LessonProgress): LessonProgress {
+function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly LessonCard[]): LessonProgress {
   const lead = (has: (result: LessonProgress) => boolean): number => Number(has(before)) - Number(has(now))
   // A ticked exercise has no checks, and must not replace a result of 0 points.
   const ahead =
     lead(isComplete) ||
+    (before.pointsMax !== now.pointsMax && lead((result) => canBeConfirmed(result, cards))) ||
     lead((result) => corrects(result, result === now ? before : now)) ||
     before.points - now.points ||
     lead(({ total }) => total > 0)
@@ -134,6 +135,16 @@ function bestOf(before: LessonProgress, now: LessonProgress): LessonProgress {
     ...(work !== undefined && { work }),
   }
 }
+
+/**
+ * [A13] Whether a pass has its work, and the points that a verifier finds for that. Once a lesson is worth fewer
+ * points, such a pass has to replace a higher one. [D24] A split lesson's earlier checks are still there to confirm more.
+ */
+const canBeConfirmed = ({ lessonId, pointsMax, work }: LessonProgress, cards: readonly LessonCard[]): boolean =>
+  work !== undefined &&
+  cards.some((card) =>
+    card.id === lessonId ? !card.isSitting && card.points === pointsMax : card.splitFrom === lessonId,
+  )
 
 export const isComplete = (progress: LessonProgress | undefined): boolean =>
   progress !== undefined && progress.total > 0 && progress.passed.length === progress.total

@@ -106,6 +106,22 @@ it('[A13] takes every lesson, with the work that passed', async () => {
   expect(printedName('  Learner\n\u202eOne ')).toBe('Learner One')
 })
 
+it.each(['with its work', 'without its work'])(
+  '[A13] passing again repairs a pass from when the lesson had more points, stored %s',
+  async (stored) => {
+    const { browser, stores, pass, evidence } = await site()
+    const earlier = variant('p/a', 'a word of an earlier edition')
+    const work = await workOf(earlier, earlier.solution, verdictFor(true), browser.tab().ports)
+    const result = { lessonId: 'p/a', passed: ['test_word'], total: 1, points: 5, pointsMax: 5 }
+    const restore = () => stores.progress.getState().merge([stored === 'with its work' ? { ...result, work } : result])
+    await restore()
+    for (const [lesson] of Object.values(LESSONS)) await pass(lesson!)
+    expect(await verdictOn(evidence())).toMatch(/^confirmed/)
+    await restore()
+    expect(await verdictOn(evidence())).toMatch(/^confirmed/)
+  },
+)
+
 const GROWN = { ...LESSONS, 'p/c': [{ ...variant('p/c', 'sugar'), added: '2026-12-27' }] }
 
 it('[A18] whoever finished the course before it grew keeps the certificate, even after checking again', async () => {
@@ -156,6 +172,13 @@ describe('[D24] a lesson that was split', () => {
     await pass(LESSONS['p/b']![0]!)
     const stored = await browser.tab().ports.progress.load()
     expect(stored.filter(isComplete).map(({ lessonId }) => lessonId)).toEqual(['p/b', 'p/c'])
+  })
+
+  it('keeps the points of the whole for whoever passes the first half again', async () => {
+    const { stores, old, pass, evidence } = await updated()
+    await stores.progress.getState().merge([{ ...old, points: 4, pointsMax: 4 }])
+    for (const [lesson] of Object.values(LESSONS)) await pass(lesson!)
+    expect(evidence().lessons.map(({ points }) => points)).toEqual([2, 4, 0])
   })
 
   it('is not passed in its second half by a pass of the first, or by a part of the whole', async () => {
