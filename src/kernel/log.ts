@@ -1,7 +1,15 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { LabEvent } from '../contract/events.ts'
 import { toHex } from '../lib/bytes.ts'
-import { canonicalEvent } from './canonical-json.ts'
+import { canonicalJson } from '../lib/canonical-json.ts'
+
+/** The canonical JSON of an event without its `aside`, which is not part of its identity. */
+export function canonicalEvent(event: LabEvent): string {
+  // Without an `aside` there is nothing to leave out.
+  if (event.aside === undefined) return canonicalJson(event)
+  const { aside: _aside, ...own } = event
+  return canonicalJson(own)
+}
 
 type Hasher = ReturnType<typeof sha256.create>
 

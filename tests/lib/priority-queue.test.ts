@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { canonicalJson } from '../../src/kernel/canonical-json.ts'
+import { canonicalJson } from '../../src/lib/canonical-json.ts'
 import { pop, push, remove, type Timed } from '../../src/lib/priority-queue.ts'
 import { diceOf, nextFloat, nextUint32, seedStream } from '../../src/lib/random.ts'
 

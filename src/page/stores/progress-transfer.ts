@@ -1,3 +1,4 @@
+import { canonicalJson } from '../../lib/canonical-json.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { FULL, passedOnly, readDraft, restoreDraft } from './backup/drafts.ts'
 import { backUpProjects, restoreProject } from './backup/projects.ts'
@@ -64,11 +65,8 @@ export async function saveProgress(app: App, ports: StorePorts, warn: (problem: 
 }
 
 /** Merging changes the order of the keys. */
-const textOf = (progress: object = {}): string =>
-  JSON.stringify(Object.entries(progress).sort(([a], [b]) => (a < b ? -1 : 1)))
-
 const differsFrom = (byLesson: Readonly<Record<string, LessonProgress>>, one: LessonProgress): boolean =>
-  textOf(one) !== textOf(byLesson[one.lessonId])
+  canonicalJson(one) !== canonicalJson(byLesson[one.lessonId])
 
 /** Other tabs may have stored results since this one read them. */
 async function readOtherTabs({ progress }: App, ports: StorePorts): Promise<void> {

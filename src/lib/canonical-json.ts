@@ -1,5 +1,3 @@
-import type { LabEvent } from '../contract/events.ts'
-
 /**
  * JSON with sorted keys and without undefined members, so that equal values give equal texts. The log's hash is
  * computed from it (SPEC L1).
@@ -20,14 +18,6 @@ export function canonicalJson(value: unknown): string {
     members += `${members === '' ? '' : ','}${quoted(key)}:${canonicalJson(member)}`
   }
   return `{${members}}`
-}
-
-/** The canonical JSON of an event without its `aside`, which is not part of its identity. */
-export function canonicalEvent(event: LabEvent): string {
-  // Without an `aside` there is nothing to leave out.
-  if (event.aside === undefined) return canonicalJson(event)
-  const { aside: _aside, ...own } = event
-  return canonicalJson(own)
 }
 
 /** A cache of quoted keys: all events use the same few. It is bounded, because a command may bring any key. */
