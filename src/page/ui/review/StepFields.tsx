@@ -1,7 +1,8 @@
 import type { ChangeEvent } from 'react'
 import { TRIAL_LIMITS } from '../../../contract/review.ts'
 import type { Offers } from '../../stores/review/daily-review.ts'
-import { METHODS, stepOf, type Step } from './steps.ts'
+import { METHODS } from '../panels/http/headers.ts'
+import { stepOf, type Step } from './steps.ts'
 import styles from './Trial.module.css'
 
 const AS_TYPED = { spellCheck: false, autoCapitalize: 'off', autoCorrect: 'off' }

@@ -10,8 +10,6 @@ export interface Step {
   saved?: string
 }
 
-export const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS']
-
 export function stepOf(action: Action): Step {
   const fields = (): Step['fields'] => {
     switch (action.do) {

@@ -4,10 +4,8 @@ import type { SavedRequest } from '../../../../contract/lesson.ts'
 import { Button, classes, Kbd } from '../../design/index.ts'
 import { Field, fieldStyles } from '../parts/fields.tsx'
 import { BodyField } from './BodyField.tsx'
-import { encodedUrl, headersText, parseHeaders, urlProblem, withContentType } from './headers.ts'
+import { encodedUrl, headersText, METHODS, parseHeaders, urlProblem, withContentType } from './headers.ts'
 import styles from './HttpPanel.module.css'
-
-const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS']
 
 /** A form for sending a request. It starts as a saved or an earlier request, and can be changed freely. */
 export function Composer({
