@@ -12,6 +12,7 @@ import { shareFiles } from './fork/shared-files.ts'
 import { ProcessModels } from './models.ts'
 import { installPackages } from './packages.ts'
 import { NO_PACKS } from './packs.ts'
+import { withoutParkedFrames } from './parked-frames.ts'
 import { partsOf, type Checkpoint, type OwnState, type Saved } from './process-checkpoint.ts'
 import { ignoredSignalText, overMemoryText, whyFailed } from './process-messages.ts'
 import { passToPython } from './python-input.ts'
@@ -431,6 +432,9 @@ export class PyodideProcess implements Process {
         break
       case 'signal':
         this.signal(input.signal)
+        break
+      case 'observe':
+        withoutParkedFrames(this.machine.instance.module, () => entry.on_observe())
         break
       default:
         passToPython(entry, input)

@@ -2,7 +2,7 @@ import type { ProcessInput } from '../contract/process.ts'
 import type { Machine } from './machine.ts'
 
 /** The inputs that concern only the program, and nothing of the process around it. */
-type ForPython = Exclude<ProcessInput, { kind: 'start' | 'data' | 'file' | 'limit' | 'signal' }>
+type ForPython = Exclude<ProcessInput, { kind: 'start' | 'data' | 'file' | 'limit' | 'signal' | 'observe' }>
 
 /** Calls the entry point of python/faultline that takes an input. */
 export function passToPython(entry: Machine['entry'], input: ForPython): void {
@@ -30,9 +30,6 @@ export function passToPython(entry: Machine['entry'], input: ForPython): void {
       break
     case 'switches':
       entry.on_switches(JSON.stringify(input.plan))
-      break
-    case 'observe':
-      entry.on_observe()
       break
     case 'breakpoints':
       entry.on_breakpoints(JSON.stringify(input.places))

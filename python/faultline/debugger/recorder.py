@@ -14,8 +14,9 @@ from types import CodeType, FrameType, FunctionType, MethodType
 from typing import Any
 
 from ..core import strands
+from ..core.introspection import shortened
 from ..core.machine import machine
-from .values import Value, describe, is_data, shortened
+from .values import LONGEST, Value, describe, is_data
 
 # Python reserves this tool for coverage. breakpoints.py has the debugger's.
 TOOL = 1
@@ -191,9 +192,10 @@ class Recorder:
             return
         try:
             result = eval(probe["expression"].strip(), {**frame.f_globals, **frame.f_locals})
-            value: Value = {**described(result), "text": shortened(repr(result))}
+            value: Value = {**described(result), "text": shortened(repr(result), LONGEST)}
         except BaseException as error:
-            self._note("value", step, json.dumps({"text": shortened(f"{type(error).__name__}: {error}")}), True)
+            text = shortened(f"{type(error).__name__}: {error}", LONGEST)
+            self._note("value", step, json.dumps({"text": text}), True)
         else:
             self._note("value", step, json.dumps(value), False)
 

@@ -4,19 +4,18 @@ So no `__repr__`, property or `__getattr__` of the project is called, and no ite
 """
 
 import collections
-import enum
 import itertools
 import sys
 import types
 from collections.abc import Iterable
 from typing import Any, NotRequired, TypedDict
 
+from ..core.introspection import attributes_of, scalar_text, shortened
+
 # The most characters of a text, items of a collection, levels of a tree and items of a whole tree.
 LONGEST, WIDEST, DEEPEST, LARGEST = 300, 20, 4, 120
 # The most characters of the line that stands for a collection or an object.
 SUMMARY = 100
-# Python refuses to convert far longer integers to text.
-MOST_BITS = 4096
 
 # Modules whose own classes have a `repr` that is short, and calls nothing else.
 SIMPLE_MODULES = frozenset({"datetime", "decimal", "fractions", "uuid", "pathlib", "zoneinfo", "ipaddress"})
@@ -67,47 +66,17 @@ def describe(value: object) -> Value:
     return _Tree().of(value, 0)
 
 
-def shortened(text: str, most: int = LONGEST) -> str:
-    return text if len(text) <= most else f"{text[: most - 1]}…"
-
-
 def _simple_text(value: Any) -> str | None:
     kind = type(value)
     if kind is str or kind is bytes or kind is bytearray:
         return repr(value) if len(value) <= LONGEST else f"{value[:LONGEST]!r}… ({len(value):,} in all)"
-    if kind is int:
-        return repr(value) if value.bit_length() <= MOST_BITS else f"<int of {value.bit_length():,} bits>"
-    if value is None or kind is bool or kind is float or kind is complex or kind is range:
-        return repr(value)
-    if issubclass(kind, enum.Enum):
-        return f"{kind.__name__}.{_attributes(value).get('_name_')}"
+    if (text := scalar_text(value)) is not None:
+        return shortened(text, LONGEST)
     if kind.__module__ in SIMPLE_MODULES and is_of_a_library(kind):
         return repr(value)
-    if kind is types.CoroutineType:
-        return f"<coroutine {value.__qualname__}>"
     if kind is types.FunctionType or kind is type:
         return f"<{'class' if kind is type else 'function'} {value.__qualname__}>"
-    for base in (str, int, float, bytes):
-        if issubclass(kind, base):
-            return shortened(base.__repr__(value))  # pyright: ignore[reportArgumentType]
     return None
-
-
-def _attributes(value: object) -> dict[str, Any]:
-    found: dict[str, Any] = {}
-    for kind in type(value).__mro__:
-        members = vars(kind)
-        own = members.get("__dict__")
-        if type(own) is types.GetSetDescriptorType or type(own) is types.MemberDescriptorType:
-            found |= own.__get__(value)
-        if "__slots__" in members:
-            for name, slot in members.items():
-                if type(slot) is types.MemberDescriptorType and not name.startswith("__"):
-                    try:
-                        found[name] = slot.__get__(value)
-                    except AttributeError:
-                        continue
-    return found
 
 
 class _Tree:
@@ -140,7 +109,7 @@ class _Tree:
     def _object(self, value: Any, depth: int) -> Value:
         kind = type(value)
         name = f"{kind.__module__}.{kind.__name__}"
-        attributes = _attributes(value)
+        attributes = attributes_of(value)
         if name == "sqlite3.Row":
             pairs = list(zip(value.keys(), value, strict=True))
         elif name in TELLING:

@@ -5,7 +5,8 @@ from types import FrameType, FunctionType
 from typing import Any
 
 from ..core.errors import is_own_file
-from .values import cut, fields_of, name_of, show
+from ..core.introspection import fields_of, name_of, shortened
+from .values import cut, show
 
 ROUTES = 100
 ERRORS = 5
@@ -28,7 +29,7 @@ def invalid_fields(error: Any) -> str:
     core = sys.modules.get("pydantic_core")
     if core is None or type(error) is not core.ValidationError:
         return ""
-    return cut("; ".join(f"{'.'.join(one['field'])}: {one['message']}" for one in _errors(error.errors())), 300)
+    return shortened("; ".join(f"{'.'.join(one['field'])}: {one['message']}" for one in _errors(error.errors())), 300)
 
 
 def _errors(errors: Any) -> list[dict[str, Any]]:

@@ -15,9 +15,10 @@ from types import CodeType, CoroutineType, FrameType, FunctionType, TracebackTyp
 from typing import Any
 
 from ..core import errors
+from ..core.introspection import fields_of, name_of
 from ..core.machine import machine
 from .frameworks import invalid_fields, rejection_of
-from .values import fields_of, message_of, name_of, show, variables_of
+from .values import message_of, show, variables_of
 
 TOOL = 3
 # How often a place is reported in one step. A loop that computes would otherwise take far longer than it did.
@@ -33,6 +34,8 @@ _NUMBER = "_faultline_number"
 monitoring = sys.monitoring
 _numbers = itertools.count(1)
 _visits: Counter[tuple[object, ...]] = Counter()
+# The code in which a line has had all its visits in this step.
+_worn: list[CodeType] = []
 _is_own_file = cache(errors.is_own_file)
 
 
@@ -41,7 +44,15 @@ def begin_step() -> None:
         _start()
     if any(count > VISITS for count in _visits.values()):
         monitoring.restart_events()
+    while _worn:
+        _instrument(_worn.pop())
     _visits.clear()
+
+
+def _instrument(code: CodeType) -> None:
+    """Python updates the code of running frames by itself, but cannot see parked ones (src/process/parked-frames.ts)."""
+    monitoring.set_local_events(TOOL, code, monitoring.events.LINE)
+    monitoring.set_local_events(TOOL, code, 0)
 
 
 def _start() -> None:
@@ -60,6 +71,9 @@ def _start() -> None:
     _follow_requests()
     _tell_failed_tasks()
     monitoring.set_events(TOOL, sum(callbacks))
+    for function in gc.get_objects():
+        if type(function) is FunctionType and _is_own_file(function.__code__.co_filename):
+            _instrument(function.__code__)
 
 
 def _tell(kind: str, **fields: Any) -> None:
@@ -93,7 +107,10 @@ def _harmless(describe: Callable[..., None]) -> Callable[..., None]:
 
 
 def _on_line(code: CodeType, line: int) -> object:
-    if not _is_own_file(code.co_filename) or code.co_name == "__annotate__" or _is_worn(id(code), line):
+    if not _is_own_file(code.co_filename) or code.co_name == "__annotate__":
+        return monitoring.DISABLE
+    if _is_worn(id(code), line):
+        _worn.append(code)
         return monitoring.DISABLE
     # The setting belongs to a thread's state, of which each strand has its own.
     sys.set_coroutine_origin_tracking_depth(1)

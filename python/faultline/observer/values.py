@@ -4,10 +4,11 @@ import sys
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from itertools import islice
-from types import CoroutineType, FrameType, GetSetDescriptorType, MemberDescriptorType
+from types import FrameType
 from typing import Any
 
 from ..core.errors import is_own_file
+from ..core.introspection import attributes_of, fields_of, name_of, of_class, scalar_text, shortened
 
 LONGEST = 120
 ITEMS = 8
@@ -15,45 +16,29 @@ DEPTH = 3
 VARIABLES = 30
 
 # By identity, because comparing or hashing a class would call its metaclass.
-_PLAIN = {id(kind) for kind in (type(None), bool, float, Decimal, date, timedelta)}
+_PLAIN = {id(kind) for kind in (Decimal, date, timedelta)}
 _BRACKETS = {list: "[]", tuple: "()", set: "{}", frozenset: "{}"}
 
 
-def _of_class(kind: type, name: str) -> Any:
-    return type.__dict__[name].__get__(kind)
-
-
-def name_of(kind: type) -> str:
-    return _of_class(kind, "__name__")
-
-
-def fields_of(value: object) -> dict[str, Any]:
-    """Returns the attributes that an object stores, unless its class computes `__dict__`."""
-    for kind in _of_class(type(value), "__mro__"):
-        found = _of_class(kind, "__dict__").get("__dict__")
-        if type(found) is GetSetDescriptorType or type(found) is MemberDescriptorType:
-            fields = found.__get__(value)
-            return fields if type(fields) is dict else {}
-    return {}
-
-
-def cut(text: str, longest: int = LONGEST) -> str:
-    return text if len(text) <= longest else f"{text[: longest - 1]}…"
+def cut(text: str) -> str:
+    return shortened(text, LONGEST)
 
 
 def show(value: Any, depth: int = 0) -> str:
     kind = type(value)
     if kind is str or kind is bytes:
         return cut(repr(value[:LONGEST]))
-    if kind is int:
-        return repr(value) if value.bit_length() < 256 else "<a very large int>"
+    if (text := scalar_text(value)) is not None:
+        return cut(text)
     if id(kind) in _PLAIN:
         return cut(repr(value))
     if kind is datetime or kind is time:
         # A time zone may be the program's own class.
         return value.replace(tzinfo=None).isoformat()
-    if kind is CoroutineType:
-        return f"<coroutine {value.__qualname__}>"
+    if kind is tuple and len(value) == 1 and depth < DEPTH:
+        return cut(f"({show(value[0], depth + 1)},)")
+    if (kind is set or kind is frozenset) and not value:
+        return repr(value)
     if issubclass(kind, dict):
         items = (f"{show(key, depth + 1)}: {show(item, depth + 1)}" for key, item in dict.items(value))
         return _listed("{}", items, dict.__len__(value), depth)
@@ -71,7 +56,7 @@ def _listed(brackets: str, items: Any, count: int, depth: int) -> str:
 
 def _object(value: object, depth: int) -> str:
     kind = type(value)
-    fields = {} if issubclass(kind, type) else fields_of(value)
+    fields = {} if issubclass(kind, type) else attributes_of(value)
     if type(fields.get("status_code")) is int:
         body = fields.get("_content")
         text = " ".join(body[:LONGEST].decode(errors="replace").split()) if type(body) is bytes else ""
@@ -84,7 +69,7 @@ def _object(value: object, depth: int) -> str:
 
 
 def _is_own_class(kind: type) -> bool:
-    module = _of_class(kind, "__module__")
+    module = of_class(kind, "__module__")
     file = fields_of(sys.modules.get(module)).get("__file__") if type(module) is str else None
     return type(file) is str and is_own_file(file)
 
@@ -102,5 +87,5 @@ def message_of(error: BaseException) -> str:
     """Returns what `str(error)` usually is, from the exception's arguments."""
     arguments = BaseException.__dict__["args"].__get__(error)
     if len(arguments) == 1 and type(arguments[0]) is str and not issubclass(type(error), KeyError):
-        return cut(arguments[0].strip().split("\n")[0], 300)
-    return cut(", ".join(show(argument) for argument in arguments[:ITEMS]), 300)
+        return shortened(arguments[0].strip().split("\n")[0], 300)
+    return shortened(", ".join(show(argument) for argument in arguments[:ITEMS]), 300)
