@@ -71,6 +71,44 @@ describe('the cause of a failed check', () => {
     expect(explained.logs).toEqual(plain.logs)
   })
 
+  it('[G40] is found while threads wait, also after a long loop', async () => {
+    const threads = `import threading
+def poll(depth):
+    if depth: return list(map(poll, [depth - 1]))
+    while True:
+        time.sleep(0.03)
+        for _ in range(50): pass
+        PRICES["cup"] += 1
+for depth in (3, 0, 7, 1): threading.Thread(target=poll, args=[depth], daemon=True).start()
+`
+    const { said } = await graded(RAISES + threads, ['/total', '/prices/cup'])
+    expect(said[0]).toContain('  price = None')
+    expect(said[1]!.join()).toMatch(/In the background.*PRICES\["cup"\] \+= 1/)
+  })
+
+  it('[G40] shows values as Python writes them', async () => {
+    const code = `import dataclasses, enum
+class Status(str, enum.Enum):
+    PAID = "paid"
+@dataclasses.dataclass(slots=True)
+class Order:
+    status: Status
+@app.get("/total")
+def total():
+    price = 12,
+    order, seen = Order(Status.PAID), set()
+    return price + 1, order, seen
+`
+    const { said } = await graded(code, ['/total'])
+    expect(said[0]!.slice(2, 5)).toEqual(['  price = (12,)', '  order = Order(status=Status.PAID)', '  seen = set()'])
+  })
+
+  it('[G42] [G45] is not a wait during the start-up', async () => {
+    const { said } = await graded('@app.on_event("startup")\ndef start(): time.sleep(1)\n', ['/prices/cup'])
+    expect(said[0]!.join()).not.toContain('blocked')
+    expect(said[0]!.at(-1)).toBe('Hint: Read the lesson.')
+  })
+
   it('[G43] is the exception of a failing handler of validation errors, not the validation', async () => {
     const code = `from fastapi.exceptions import RequestValidationError
 @app.exception_handler(RequestValidationError)
@@ -198,6 +236,22 @@ def store(commit: bool):
       'GET /store?commit=1 got 200, expected 201',
     ])
     expect(said[4]!.join()).not.toContain('never committed')
+  })
+
+  it('[G44] is not a host whose lookup a fault has made fail', async () => {
+    const starter = { ...STARTER, 'compose.yaml': `${STARTER['compose.yaml']}    container_name: depot\n` }
+    const code = '@app.get("/")\ndef ask(): return httpx2.get("http://depot:8002/prices/cup").json()\n'
+    const check = `def test_healthy(lab):
+    assert lab.get("http://orders:8001/").ok
+def test_fault(lab):
+    lab.arm("dns", from_="orders")
+    assert lab.get("http://orders:8001/").ok
+`
+    const files = { ...starter, 'orders/main.py': HEAD + code }
+    const { of } = await grade(files, { 'checks/test_it.py': check }, { explain: { starter } })
+    expect(of('test_healthy').outcome).toBe('passed')
+    expect(of('test_fault').cause?.mistake).toBeUndefined()
+    expect(of('test_fault').cause?.findings[0]?.text).toContain('ConnectError')
   })
 
   it('[G45] is no mistake if a proxy passes a request on, or a call times out', async () => {

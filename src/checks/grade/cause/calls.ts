@@ -44,7 +44,9 @@ export function wrongHost(scene: Scene, lab: Lab): Found | undefined {
   const known = new Set([...names, ...lookUps.filter(({ ok }) => ok).map(({ name }) => name)])
   for (const lookUp of lookUps) {
     const from = sources.serviceOf(lookUp.process)
-    if (known.has(lookUp.name) || !names.includes(from)) continue
+    const before = scene.log[lookUp.seq - 1]
+    const isInjected = before?.kind === 'fault.hit' && before.process === lookUp.process && before.t === lookUp.t
+    if (isInjected || known.has(lookUp.name) || !names.includes(from)) continue
     const written = sources.written((text) =>
       ['//', '@', '"', "'", ' '].some((before) =>
         [':', '/', '"', "'"].some((after) => text.includes(before + lookUp.name + after)),

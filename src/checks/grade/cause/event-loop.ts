@@ -1,3 +1,4 @@
+import type { LabEvent } from '../../../contract/events.ts'
 import { MS, SECOND } from '../../../lib/time.ts'
 import { ofKind } from './observations.ts'
 import { found, type Found, type Scene } from './scene.ts'
@@ -65,9 +66,13 @@ function heldInVariables({
 
 /** [G42] The longest call that kept a service from doing anything else. */
 export function blockedLoop(scene: Scene): Found | undefined {
+  const changes = scene.log.filter(({ kind }) => kind === 'net.listen' || kind === 'process.exit')
+  // A service that has yet to listen keeps nobody waiting.
+  const isStarting = ({ process, seq }: LabEvent): boolean =>
+    changes.find((one) => one.process === process && one.seq > seq)?.kind === 'net.listen'
   const [longest] = scene
     .events('process.blocked')
-    .filter((event) => event.t - event.since >= NOTICEABLE && scene.sources.at(event))
+    .filter((event) => event.t - event.since >= NOTICEABLE && scene.sources.at(event) && !isStarting(event))
     .toSorted((a, b) => b.t - b.since - (a.t - a.since))
   if (!longest) return undefined
   const line = scene.sources.at(longest)!
