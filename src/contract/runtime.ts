@@ -70,8 +70,8 @@ export interface SandboxRuntime {
    */
   swarm?(request: SwarmRequest, listener: SwarmListener, world?: OutsideWorld): Promise<void>
   /**
-   * Replays a run, and returns the lines that it executed (SPEC DB1). Resolves to null if it was cancelled. This and
-   * `probe` are missing if the runtime cannot do this.
+   * Replays a run, and returns the lines that it executed (SPEC DB1). Resolves to null if it was cancelled. A later
+   * abort frees what is kept for `probe`. Both are missing if the runtime cannot do this.
    */
   record?(request: RecordRequest, signal: AbortSignal, world?: OutsideWorld): Promise<Recording | null>
   /** Evaluates an expression in another replay of the same recording (SPEC DB5). */
@@ -308,6 +308,8 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
     hasWorld: z.boolean(),
     probe: z.optional(probeSchema),
   }),
+  /** The debugger has closed, so no probe will follow. */
+  z.object({ type: z.literal('dropRecording'), runId: z.string() }),
   /** Cancels a `bisect`, a `swarm` or a `record`. */
   z.object({ type: z.literal('cancel'), runId: z.string() }),
   /** Answered like `exec`, and can be cancelled. */

@@ -80,6 +80,7 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
     async record(request, signal, world) {
       const engine = await engineFor(request.run)
       if (signal.aborted) return null
+      signal.addEventListener('abort', () => engine.post({ type: 'dropRecording', runId: '' }))
       return engine.call<Recording | null>(
         { type: 'record', runId: `record-${++lastId.search}`, ...request, hasWorld: world !== undefined },
         (message, finish) => {

@@ -61,7 +61,7 @@ export class Engine {
   readonly #judges: Judges
   readonly #controlPlane: LazyControlPlane
   #run: LiveRun | null = null
-  /** The latest recording, which the debugger may probe. The next check drops it. */
+  /** The latest recording, which the debugger may probe until it closes. A check drops it sooner. */
   #recorded: RecordedRun | null = null
   #runDone: Promise<void> = Promise.resolve()
   /** Judges that wait for their next check, by run id. */
@@ -171,6 +171,9 @@ export class Engine {
         break
       case 'record':
         this.#guard(message.runId, () => this.#record(message))
+        break
+      case 'dropRecording':
+        this.#recorded = null
         break
       case 'cancel':
         this.#cancelled.add(message.runId)

@@ -250,6 +250,8 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
         return bisect(message)
       case 'record':
         return failed(message.runId)(new Error('a host does not record runs: the page does that itself'))
+      case 'dropRecording':
+        return
       case 'swarm':
         return swarm(message)
       case 'cancel':

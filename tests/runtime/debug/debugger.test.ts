@@ -36,6 +36,19 @@ it.each([
   expect((await record(runtime, played, { hidden: [file] })).recording.calls).toEqual([])
 })
 
+it('[DB5] keeps a recording for probes only until the debugger closes', async () => {
+  const run = runOf(web('@app.post("/")\nasync def hello():\n    return 1\n'))
+  const played = await play(runtime, run, [post(1, 'http://web:8000/')], 2)
+  const request = requestFor(played.run, played.events)
+  const closing = new AbortController()
+  await runtime.record!(request, closing.signal)
+  // Without its commands, the run cannot be recorded again.
+  const probe = () => runtime.probe!({ ...request, run: { ...run, commands: [] } }, { expression: '1', step: 0 })
+  expect((await probe()).values).toHaveLength(1)
+  closing.abort()
+  await expect(probe()).rejects.toThrow('The replay differs')
+})
+
 describe('an order through three services and a broker', () => {
   let played: Awaited<ReturnType<typeof play>>
   let shop: Awaited<ReturnType<typeof record>>
