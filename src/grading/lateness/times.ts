@@ -107,7 +107,11 @@ export class Times {
       const named = textIn(row.cells[lessonColumn])
       const [lesson = '', ...more] = lessons.within(named)
       if (named !== '' && (lesson === '' || more.length > 0))
-        complain(row, `the course has no lesson "${named}"`, "Write the name of the lesson's folder.")
+        complain(
+          row,
+          `the course has no lesson "${named}"`,
+          "Write the name of the lesson's folder. If it is a class's own lesson, add it to the course (docs/teaching/GRADING.md).",
+        )
       else if (!learner && found.some(({ length }) => length > 1))
         complain(row, 'this row could be about several learners', 'Write a login or an address.')
       else if (!learner) unknown.push(`${texts.at(-1)} (line ${row.line})`)
