@@ -21,6 +21,8 @@ export interface Trial {
 /** What a trial run has shown of one service. Replicas count as one. */
 interface Seen {
   isStarted: boolean
+  /** Set once it has listened where others can reach it. */
+  wasReady?: true
   ports: Set<number>
   /** Also those from before an exit. */
   everPorts: Set<number>
@@ -62,6 +64,7 @@ const SEE_OUTPUT = '`faultline run` shows its output. If it fails with Docker to
 const OF_THE_LAB = 'This is a limit of the lab, so the project may well run with Docker.'
 /** A name on the internet can be looked up, but refuses connections (SPEC N3). */
 const OUTSIDE_HOST = /\.[a-z]{2,}$/i
+const ADDRESS = /(?<![\w.-])[\w.-]+:\d+/g
 /** As Python words it. */
 const MISSING_MODULE = /No module named '(\w+)/
 
@@ -145,14 +148,15 @@ export class Symptoms {
         service.ports.length === 0
       )
         delete seen.exit
-      return { service, seen, failure: failureOf(service, seen) }
+      const failure = failureOf(service, seen)
+      return { service, seen, failure, hidden: failure === null ? this.#hidden(service, seen) : null }
     })
     const routes = routesOf(this.#files, this.#lab)
-    const findings = all.flatMap(({ service, seen, failure }): Finding[] => {
-      const problems = [...seen.problems.values()]
+    const findings = all.flatMap(({ service, seen, failure, hidden }): Finding[] => {
+      const problems = [...seen.problems.values()].filter(({ code }) => !hidden || code !== 'host')
       const cause = failure === null ? undefined : problems.pop()
       const others = [...problems.map((one) => this.#findingOf(service, one)), ...this.#unknownHosts(service, seen)]
-      if (failure === null) return others
+      if (failure === null) return hidden ? [hidden, ...others] : others
       const absent = this.#refused.filter((name) => seen.unknownHosts.has(name))
       const wrongPort =
         wrongProbePort(service, seen, failure) ?? wrongTargetPort(service, seen, routes.get(service.name))
@@ -175,12 +179,30 @@ export class Symptoms {
     })
     return {
       findings: [...findings, ...[...this.#notes].flatMap((note) => differenceIn(note, this.#lab))],
-      working: all.flatMap(({ service, failure }) => (failure === null ? service.name : [])),
+      working: all.flatMap(({ service, failure, hidden }) => (failure === null && !hidden ? service.name : [])),
       responses: this.#probes.flatMap((probe) => {
         const status = this.#statuses.get(probe)
         const isTelling = probe.isPublished && status !== undefined && (probe.path === '/' || status !== 404)
         return isTelling ? { url: probe.url, status } : []
       }),
+    }
+  }
+
+  /** A service that the project calls, but that listens only on 127.0.0.1. A worker may do so for its health check. */
+  #hidden(service: LabService, seen: Seen): Finding | null {
+    const { name, ports, workload } = service
+    if (workload || serverOf(service) || seen.wasReady || (ports.length > 0 && !loopbackOf(seen))) return null
+    const texts = [
+      ...Object.values(this.#files),
+      ...this.#lab.services.flatMap(({ environment }) => Object.values(environment)),
+    ]
+    const named = texts.flatMap((text) => (typeof text === 'string' ? (text.match(ADDRESS) ?? []) : []))
+    const address = [...seen.ports].map((port) => `${name}:${port}`).find((one) => named.includes(one))
+    if (address === undefined) return null
+    return {
+      kind: 'blocker',
+      message: `\`${name}\` listens only on 127.0.0.1, so calls to ${address} are refused.`,
+      wayOut: 'Let it listen on 0.0.0.0 (uvicorn: --host 0.0.0.0).',
     }
   }
 
@@ -296,6 +318,7 @@ function record(event: LabEvent, seen: Seen): void {
     seen.exit = event
     seen.longestLife = Math.max(seen.longestLife, event.t - seen.startedAt)
   } else if (event.kind === 'process.unhealthy') seen.unhealthy = event.detail
+  else if (event.kind === 'process.ready') seen.wasReady = true
   else if (event.kind === 'process.healthy') delete seen.unhealthy
   else if (event.kind === 'dns' && !event.ok && seen.unknownHosts.size < MOST_PROBLEMS)
     seen.unknownHosts.add(event.name)

@@ -29,6 +29,15 @@ projects:
       - '--before "tables python manage.py migrate"'
       - '`proxy` responds to `GET /` with 502'
       - 'Copy .env.example to .env'
+  notices 127.0.0.1 in a service that declares no port:
+    files:
+      compose.yaml: |
+        services:
+          prices: {build: ., command: uvicorn main:app}
+          worker: {build: ., command: uvicorn main:app, environment: {PRICES: "http://prices:8000"}}
+    command: [doctor, ., --for, 3s]
+    code: 1
+    prints: ['`prices` listens only on 127.0.0.1, so calls to prices:8000 are refused', '`worker` worked']
   takes set-up steps, and a worker that has recovered:
     files:
       compose.yaml: |
