@@ -1,4 +1,4 @@
-import type { Lab, LabService } from './contract.ts'
+import { isBroker, serverOf, type Lab, type LabService } from '../../contract/lab.ts'
 
 /** A name that resolves in a lab, with the ports that lead somewhere. */
 export type Address = Pick<LabService, 'name' | 'ports' | 'broker'>
@@ -8,3 +8,9 @@ export const addressesOf = (lab: Lab | null): Address[] => [
   ...(lab?.cluster?.addresses ?? []),
   ...(lab?.services ?? []).filter(({ workload }) => !workload),
 ]
+
+/** The address that a new request begins with. Databases and brokers do not speak HTTP. */
+export function firstUrlOf(lab: Lab | null): string {
+  const first = addressesOf(lab).find((one) => one.ports.length > 0 && !isBroker(one) && serverOf(one) !== 'postgres')
+  return first ? `http://${first.name}:${first.ports[0]}/` : 'http://'
+}

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { Expectation, ExperimentStep } from '../../../../contract/experiment.ts'
-import { addressesOf } from '../../../stores/addresses.ts'
+import { firstUrlOf } from '../../../stores/addresses.ts'
 import { useRun } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
 import { FaultForm } from '../faults/FaultForm.tsx'
@@ -79,11 +79,8 @@ export function StepForm({
 }) {
   const lab = useRun((run) => run.lab)
   const services = (lab?.services ?? []).map(({ name }) => ({ id: name, title: name }))
-  const first = addressesOf(lab).find(({ ports }) => ports.length > 0)
   const [kind, setKind] = useState<string>(isProbe ? 'probe' : (step?.kind ?? 'fault'))
-  const [values, setValues] = useState(() =>
-    valuesOf(step, first ? `http://${first.name}:${first.ports[0]}/` : 'http://'),
-  )
+  const [values, setValues] = useState(() => valuesOf(step, firstUrlOf(lab)))
   const set = (key: string) => (value: string) => setValues({ ...values, [key]: value })
   const text = (key: string, label: string, more: object = {}) => (
     <TextField label={label} value={values[key] ?? ''} onChange={set(key)} {...more} />

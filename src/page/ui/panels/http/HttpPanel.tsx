@@ -1,7 +1,7 @@
 import { History, Radio } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { SavedRequest } from '../../../../contract/lesson.ts'
-import { addressesOf } from '../../../stores/addresses.ts'
+import { firstUrlOf } from '../../../stores/addresses.ts'
 import { useLesson, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
 import { Button, IconButton } from '../../design/index.ts'
 import { sendNow, sendWhenUp } from '../../workbench/ensure-lab.ts'
@@ -23,7 +23,7 @@ export function HttpPanel() {
   const stores = useLessonStores()
   const moment = useMoment()
   const status = useLabStatus(moment)
-  const service = useRun((run) => addressesOf(run.lab).find(({ ports }) => ports.length > 0))
+  const firstUrl = useRun((run) => firstUrlOf(run.lab))
   const sending = useUi((ui) => ui.sending)
   const { sent, burst, chosen, choose } = useShownRequest(moment)
   const [showsHistory, setShowsHistory] = useState(false)
@@ -39,7 +39,7 @@ export function HttpPanel() {
   if (opened !== draft) setOpened(null)
   const [formKey, setFormKey] = useState(0)
 
-  const saved = [...lesson.requests, blank(service)]
+  const saved = [...lesson.requests, blank(firstUrl)]
   const isQueued = sending?.isQueued === true && !isOfCheck
   const request =
     burst.length > 0 && !isQueued
@@ -137,10 +137,10 @@ export function HttpPanel() {
   )
 }
 
-const blank = (service: { name: string; ports: number[] } | undefined): SavedRequest => ({
+const blank = (url: string): SavedRequest => ({
   name: 'New request',
   method: 'GET',
-  url: service ? `http://${service.name}:${service.ports[0]}/` : 'http://',
+  url,
   headers: [],
   body: '',
 })
