@@ -70,6 +70,8 @@ export interface ChecksInputs {
   files(): ProjectFiles
   /** The checks' files. */
   checks(): ProjectFiles
+  /** Adds a project's set-up commands to its lab. */
+  setUp?(lab: Lab, files: ProjectFiles): Promise<Lab>
   /** Called once for every verdict, with the learner's files that were checked. */
   onVerdict(verdict: Verdict, files: ProjectFiles): void
   /** Called at the end of every run of all checks. `verdict` is null if there is none, or if the lesson has been closed. */
@@ -125,6 +127,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   async function labToGrade(own: ProjectFiles): Promise<Lab | null> {
     const { files, putBack } = gradedFiles(lesson, own)
     const { lab } = await labOf(files, ports)
+    if (lab && inputs.setUp) return inputs.setUp(lab, files)
     return lab && gradedLab(lesson, lab, putBack.length === 0 ? lab : (await labOf(own, ports)).lab)
   }
 

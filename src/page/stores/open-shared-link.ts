@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
+import { setUpForChecks, withBefore } from './breaks/set-up.ts'
 import { createChecks } from './checks.ts'
 import { DEFAULT_EPOCH, servicesIn, textOf, type Lesson, type RunLink } from './contract.ts'
 import { applyEdits, editsOf, type ProjectFiles } from './files.ts'
@@ -53,7 +54,9 @@ export async function openShared(
   let lock: ProjectFiles = {}
   const hasInit = link.processOne !== true && link.commands.some(({ command }) => command.type === 'stop')
   const readLab = (read: ProjectFiles) => {
-    const reading = ports.readLab({ ...read, ...lock })
+    const plain = ports.readLab({ ...read, ...lock })
+    const { before } = link
+    const reading = before ? Promise.resolve(plain).then((one) => withBefore(one, before, read, ports)) : plain
     return hasInit ? Promise.resolve(reading).then(withInit) : reading
   }
   const run = createRun(
@@ -61,7 +64,16 @@ export async function openShared(
     { ...ports, readLab },
   )
   // Somebody else's code passes these checks, so they do not count as the learner's progress.
-  const checks = createChecks({ lesson, files, checks: () => lesson.checks, onVerdict: () => {} }, ports)
+  const checks = createChecks(
+    {
+      lesson,
+      files,
+      checks: () => lesson.checks,
+      ...(link.project && { setUp: setUpForChecks(ports) }),
+      onVerdict: () => {},
+    },
+    ports,
+  )
   const ui = createUi()
   const store = createStore<SharedState>()(() => ({
     link,

@@ -1,3 +1,4 @@
+import { setUpCommandsOf } from '../../contract/set-up.ts'
 import { DEFAULT_EPOCH, type LabEvent, type Lesson, type LinkMoment, type RunLink } from './contract.ts'
 import { editsOf } from './files.ts'
 import { commandsOf } from './run/past-run.ts'
@@ -30,6 +31,7 @@ export async function runLinkOf(
   if (began === null || at === null || ui.source.kind !== 'run') throw new Error('There is no run to link to yet.')
   // Read the commands first, because the log keeps growing.
   const commands = commandsOf(events)
+  const before = setUpCommandsOf(began.lab)
   const links = await ports.links()
   return {
     lesson: lesson.id,
@@ -39,6 +41,7 @@ export async function runLinkOf(
     ...(began.epoch === DEFAULT_EPOCH ? {} : { epoch: began.epoch }),
     sandbox: links.sandbox,
     commands,
+    ...(before.length > 0 && { before }),
     until: Math.max(clock.now, events.at(-1)?.t ?? 0),
     moment: await asMoment(at, events, links),
     ...(isFailing && { failure: found.failure }),

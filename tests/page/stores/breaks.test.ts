@@ -144,6 +144,27 @@ describe('[PG19] a search', () => {
     expect(workspace.getState().files['swarm.yaml']).toBe(rest)
   })
 
+  it('[PG21] its set-up commands also run for Check, and for whoever opens a link to a failure', async () => {
+    const { app, search, runtime, run, checks, share } = await openProject({
+      ...FILES,
+      'swarm.yaml': 'before: [orders python main.py]\n',
+      'checks/test_found.py': 'def test_found(lab): pass\n',
+    })
+    const swarm = await search()
+    swarm.news({ kind: 'found', finding: FINDING, isShortest: true })
+    await vi.waitUntil(() => run.getState().pace.mode === 'until', { interval: 1 })
+    runtime.last().emit({ kind: 'process.exit', t: 7, process: 'orders', code: 1, cause: 'error', detail: '' })
+    runtime.last().clock(9, { mode: 'paused' })
+    await settle()
+    const shared = await app.openSharedFolder(await app.readLink((await share()).replace('/run/', '')))
+    expect((await vi.waitUntil(() => shared.run.getState().began)).lab).toEqual(swarm.run.lab)
+
+    for (const { getState } of [checks, shared.checks]) {
+      void getState().run()
+      expect((await vi.waitUntil(() => getState().request)).run.lab).toEqual(swarm.run.lab)
+    }
+  })
+
   it('ends when the project is closed', async () => {
     const { search, dispose } = await openProject()
     const swarm = await search()

@@ -12,13 +12,13 @@ import type { RunControl } from '../run/index.ts'
 import type { UiStore } from '../ui.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import { withSent, type SentRequest } from './sent-requests.ts'
+import { SWARM_FILE } from './set-up.ts'
 import { showRecording } from './show-recording.ts'
 import { newCheckPath, starterCheck } from './starter-check.ts'
 import { isEditedSince, type BreaksState, type BreaksStore, type Found } from './state.ts'
 
 /** One press searches for this many runs, or for a minute if that comes first. */
 const BUDGET = { runs: 50, ms: 60_000 }
-const SWARM_FILE = 'swarm.yaml'
 const DAMAGED_LINK: Failure = {
   title: 'The link to the finding is damaged',
   detail: 'It may have been cut off.',
@@ -266,7 +266,7 @@ function failureOf(error: unknown): Failure {
   return (
     outOfReach(error) ?? {
       title: 'The search could not continue',
-      detail: messageOf(error),
+      detail: `Reason: ${messageOf(error).replace(/\.$/, '')}.`,
       help: 'Press Run to see whether your services start, then search again.',
     }
   )

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla'
+import { setUpForChecks } from '../breaks/set-up.ts'
 import { checksIn, servicesIn, textsOf, type Folder } from '../contract.ts'
 import { editsOf } from '../files.ts'
 import type { FolderState, LessonStores } from '../lesson-stores.ts'
@@ -31,7 +32,8 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
   const all = () => workspace.getState().files
   const files = () => servicesIn(all())
   const checks = () => checksIn(all())
-  const own = openOwnRun(workspace, { lesson, files, checks, onVerdict: () => {} }, settings, ports)
+  const setUp = setUpForChecks(ports)
+  const own = openOwnRun(workspace, { lesson, files, checks, setUp, onVerdict: () => {} }, settings, ports)
   const packages = openPackages({ workspace, run: own.run.store, files, starts: false }, ports)
 
   return {

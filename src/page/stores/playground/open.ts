@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import { contextFolder } from '../run/affected-services.ts'
+import { setUpForChecks } from '../breaks/set-up.ts'
 import { showRecording } from '../breaks/show-recording.ts'
 import { checksIn, labFileIn, servicesIn, textsOf, type Lesson, type RunLink } from '../contract.ts'
 import { applyEdits } from '../files.ts'
@@ -57,7 +58,8 @@ export async function openProject(id: string, playground: Playground): Promise<L
   const autosave = autosaveWorkspace(lesson, workspace, from, ports)
   const files = () => servicesIn(workspace.getState().files)
   const checks = () => checksIn(workspace.getState().files)
-  const own = openOwnRun(workspace, { lesson, files, checks, onVerdict: () => {} }, settings, ports)
+  const setUp = setUpForChecks(ports)
+  const own = openOwnRun(workspace, { lesson, files, checks, setUp, onVerdict: () => {} }, settings, ports)
   const card = createStore<ProjectCard>()(() => about)
   const share = async (run: RunLink | { seed: number }) => {
     const links = await ports.links()
