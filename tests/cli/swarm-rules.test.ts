@@ -127,6 +127,8 @@ it('[E30] [E40] [E41] [E42] swarm finds a bug without any set-up, and saves it a
   // Another seed has other ids and tokens.
   const test = () => faultline(dir, 'test', 'app', '--seeds', '7')
   expect(await test()).toMatchObject({ code: 1, stdout: expect.stringContaining('404 {"detail"') })
+  fs.writeFileSync(path.join(dir, 'app/api/main.py'), main(true).replace('store.get', 'store.gte'))
+  expect(await test()).toMatchObject({ code: 1, stdout: expect.stringContaining('it fails even without a fault') })
   fs.writeFileSync(path.join(dir, 'app/api/main.py'), main(true))
   expect(await test()).toMatchObject({ code: 0 })
 }, 300_000)

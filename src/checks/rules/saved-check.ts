@@ -3,7 +3,7 @@ import type { Step, Yield } from '../../contract/workload.ts'
 import { callOf, quoted } from '../../lib/python-text.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
 import { lasts } from '../explore/random-faults.ts'
-import { sentIn, statusOf, type Sent } from '../explore/sent-requests.ts'
+import { sentIn, statusOf, succeeded, type Sent } from '../explore/sent-requests.ts'
 import { setUpRequestsOf } from '../explore/set-up-requests.ts'
 import { warmUpOf } from '../explore/warm-up.ts'
 import { inRound, PLACEHOLDER } from '../explore/workload.ts'
@@ -20,18 +20,23 @@ export function savedCheck(name: string, breach: Breach, run: Run, { lab, scenar
   const sent = run.sent.filter(
     (one, i): one is Sent => one !== undefined && i <= last && (write === undefined || i <= write || i === request),
   )
-  const before = neededOf(scenario.workload?.setup ?? [], run, sent)
+  const tested = run.sent.at(write ?? request ?? -1)?.of?.step.endpoint
+  const before = neededOf(scenario.workload?.setup ?? [], run, sent, tested)
   const script = new Script([...before, ...sent])
-  if (warmUpOf(lab) > 0) script.lines.push(`lab.sleep(${warmUpOf(lab) / SECOND})  # The workers start.`)
+  if (warmUpOf(lab) > 0)
+    script.lines.push(`lab.sleep(${warmUpOf(lab) / SECOND})  # Services that declare no port may still be starting.`)
   script.lines.push(...setUpRequestsOf(scenario).map((one) => callOf(one)))
-  for (const one of before) script.send(one)
-  if (assertions.some((line) => /\bstarted\b/.test(line))) script.lines.push('started = lab.now')
+  // Most assertions also hold if the request never gets as far as the bug, as when a table is missing.
+  const control = before.find((one) => one.of!.step.endpoint === tested && succeeded(one))
+  for (const one of before) script.send(one, one === control ? 'control' : undefined)
 
   const faults = run.trial.faults.map((fault) => ({ at: run.from + fault.at, fault }))
   const acts = [...faults, ...sent.map((one) => ({ at: one.at, one }))].sort((a, b) => a.at - b.at)
   let now = acts[0]?.at ?? 0
+  if (control) script.sleep(now - control.outcome!.t)
+  if (assertions.some((line) => /\bstarted\b/.test(line))) script.lines.push('started = lab.now')
   const wait = (until: Ns): void => {
-    if (until - now >= MS) script.lines.push(`lab.sleep(${Number(((until - now) / SECOND).toFixed(3))})`)
+    script.sleep(until - now)
     now = Math.max(now, until)
   }
   for (const act of acts) {
@@ -63,7 +68,7 @@ export function savedCheck(name: string, breach: Breach, run: Run, { lab, scenar
 }
 
 /** The set-up's steps that these requests depend on. One that yields nothing may matter in ways that cannot be seen. */
-function neededOf(setup: Step[], { log }: Run, sent: Sent[]): Sent[] {
+function neededOf(setup: Step[], { log }: Run, sent: Sent[], tested: string | undefined): Sent[] {
   const all = sentIn(log).flatMap((one): Sent[] => {
     const step = setup[Number(/^first-(\d+)$/.exec(one.id)?.[1]) - 1]
     return step ? [{ ...one, of: { step, round: 0, uses: [] } }] : []
@@ -78,7 +83,9 @@ function neededOf(setup: Step[], { log }: Run, sent: Sent[]): Sent[] {
       (step.yields.length === 0 && step.mark === undefined) ||
       step.role === 'sign-in' ||
       needed.some(({ of }) => of!.step.role === 'sign-in')
-    const isRepeated = sent.some((other) => other.of?.step.endpoint === step.endpoint && statusOf(other) === 500)
+    const isRepeated =
+      step.endpoint === tested ||
+      sent.some((other) => other.of?.step.endpoint === step.endpoint && statusOf(other) === 500)
     if (!ids.has(one.id) && !isOpaque && !isRepeated && !step.yields.some(({ name }) => names.has(name))) continue
     needed.unshift(one)
     for (const name of namesIn(one)) names.add(name)
@@ -113,6 +120,10 @@ class Script {
     this.#names = [...new Set(all.flatMap(namesIn))]
   }
 
+  sleep(time: Ns): void {
+    if (time >= MS) this.lines.push(`lab.sleep(${Number((time / SECOND).toFixed(3))})`)
+  }
+
   send(sent: Sent, wanted?: string, copies = 1): void {
     const later = this.#all.slice(this.#all.indexOf(sent) + 1).flatMap(namesIn)
     const yields = (sent.of?.step.yields ?? []).filter(({ name }) => later.includes(name))
@@ -127,6 +138,8 @@ class Script {
     }
     const variable = wanted ?? (yields.some(({ from }) => from !== 'request') ? 'created' : undefined)
     this.lines.push(variable ? `${variable} = ${call}` : call)
+    if (wanted === 'control')
+      this.lines.push('assert 0 < control.status < 500, f"it fails even without a fault: {control.summary}"')
     if (wanted === 'write')
       this.lines.push('if not write.ok:', '    return  # Nothing was promised, so nothing can be lost.')
     // A request that a fault has hit yields nothing, and no later request of the trial has used it.

@@ -2,6 +2,7 @@ import type { Finding, Recording, SwarmNews, Trial } from '../../contract/swarm.
 import { SECOND } from '../../lib/time.ts'
 import { storyOf } from '../explore/hunt/finding-text.ts'
 import { reportWithoutFaults, retry, search, type Deps as HuntDeps, type Search } from '../explore/hunt/search.ts'
+import { nameOf, statusOf } from '../explore/sent-requests.ts'
 import { Bench, BENCH_SEED, type Run } from './bench.ts'
 import { blocked } from './blocked.ts'
 import { clientError } from './client-error.ts'
@@ -15,7 +16,7 @@ import { race } from './race.ts'
 import { randomTrial, recovery } from './recovery.ts'
 import type { Aim, Breach, Rule } from './rule.ts'
 import { savedCheck } from './saved-check.ts'
-import { serverError, unhandled } from './server-error.ts'
+import { serverError, serverErrorIn, unhandled } from './server-error.ts'
 import { timelineOf } from './timeline.ts'
 import { inTurns, linkName, surveyOf } from './survey.ts'
 import { twice } from './twice.ts'
@@ -80,11 +81,29 @@ export async function tryAgain(finding: Finding, deps: Deps): Promise<void> {
   const bench = new Bench(deps.swarm, deps.project.lab, deps.scenario)
   const run = await bench.run(finding.trial)
   const breach = await rule.judge(run, bench)
+  const again = breach
+    ? await findingOf(finding.cause, rule, { run, breach }, bench, deps.project)
+    : await failureWithoutFaults(run, bench, deps.project)
   const outcome = run.sent.find((sent) => sent?.id === finding.request)?.outcome
-  const news: SwarmNews = breach
-    ? { kind: 'failed-again', finding: await findingOf(finding.cause, rule, { run, breach }, bench, deps.project) }
+  const news: SwarmNews = again
+    ? { kind: 'failed-again', finding: again }
     : { kind: 'passed', recording: recordingOf(run, outcome ?? run.log.at(-1)!) }
   deps.tell(news)
+}
+
+/** A request that an edit has broken never meets the fault, which must not pass for a cure. */
+async function failureWithoutFaults({ trial }: Run, bench: Bench, project: Project): Promise<Finding | null> {
+  const calm = { ...trial, faults: [], rest: 0 }
+  const { sent } = await bench.run(calm)
+  if (sent.length > 0 && !sent.some(Boolean))
+    throw new Error('a request that this run depends on, such as the login, no longer succeeds')
+  const failing = sent.findIndex((one) => one && statusOf(one) === 500 && one.of?.step.status !== 500)
+  if (failing < 0) return null
+  const run = await bench.run({ ...calm, requests: calm.requests.slice(0, failing + 1) })
+  const last = run.sent[failing]
+  if (!last || statusOf(last) !== 500) return null
+  const cause = `${serverError.name}: ${nameOf(last)}`
+  return findingOf(cause, serverError, { run, breach: serverErrorIn(run) }, bench, project)
 }
 
 async function simplest(rule: Rule, trial: Trial, bench: Bench): Promise<{ run: Run; breach: Breach } | null> {

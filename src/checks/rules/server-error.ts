@@ -3,7 +3,7 @@ import { bodyOf, statusOf, succeeded } from '../explore/sent-requests.ts'
 import { tracebacksIn } from '../grade/cause/printed-tracebacks.ts'
 import { eventsFor, ofKind, type Run } from './bench.ts'
 import { duringFault, linkOf, Plan } from './plan.ts'
-import type { Rule } from './rule.ts'
+import type { Breach, Rule } from './rule.ts'
 import { samplesOf } from './survey.ts'
 
 /** What a missing set-up step, a missing setting or a gap in the lab raises. The code is not to blame for these. */
@@ -45,21 +45,28 @@ export const serverError: Rule = {
 
   async judge(run) {
     const request = run.sent.length - 1
-    const [sent, before] = [run.sent[request], run.sent[request - 1]]
+    const sent = run.sent[request]
     if (!sent || statusOf(sent) !== 500) return null
     const exception = exceptionFor(run, request)
     // A handler that catches everything often responds with the exception's text.
     if (exception === null || (exception === '' && OF_THE_SURROUNDINGS.test(bodyOf(sent)))) return null
-    const isRepeat = before !== undefined && succeeded(before) && labelOf(before) === labelOf(sent)
-    return {
-      title: `${labelOf(sent)} gets status 500 ${isRepeat ? 'if it is sent a second time' : 'although nothing is down'}`,
-      cure: 'exception',
-      event: sent.outcome!,
-      request,
-      clue: { request, line: exception === '' ? 'reply' : 'traceback' },
-      assertions: ['assert 0 < response.status < 500, response.summary'],
-    }
+    return serverErrorIn(run)
   },
+}
+
+/** Describes the status 500 of a run's last request. */
+export function serverErrorIn(run: Run): Breach {
+  const request = run.sent.length - 1
+  const [sent, before] = [run.sent[request]!, run.sent[request - 1]]
+  const isRepeat = before !== undefined && succeeded(before) && labelOf(before) === labelOf(sent)
+  return {
+    title: `${labelOf(sent)} gets status 500 ${isRepeat ? 'if it is sent a second time' : 'although nothing is down'}`,
+    cure: 'exception',
+    event: sent.outcome!,
+    request,
+    clue: { request, line: exceptionFor(run, request) === '' ? 'reply' : 'traceback' },
+    assertions: ['assert 0 < response.status < 500, response.summary'],
+  }
 }
 
 /** Status 500 during an outage is no bug, so it is looked for only if the scenario says `unhandled`. */

@@ -2,6 +2,7 @@ import path from 'node:path'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import { DEFAULT_SCENARIO, spread } from '../../../src/checks/explore/scenario.ts'
 import { parseRequest } from '../../../src/checks/scenario/written-request.ts'
+import { textOf, type Files } from '../../../src/contract/files.ts'
 import type { Finding, SwarmNews } from '../../../src/contract/swarm.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { withPackages } from '../../../src/node/packages/provide.ts'
@@ -127,4 +128,23 @@ describe.each(CASES)('[E30] %s', (_name, twins, expected) => {
     expect(cured.filter(({ outcome }) => outcome !== 'passed')).toEqual([])
     expect(cured).toHaveLength(Object.keys(expected).length)
   })
+})
+
+it('[PG20] a finding is not fixed by an edit that breaks its request', async () => {
+  const [buggy, cured] = [await runOf(OVER_HTTP, false), await runOf(OVER_HTTP, true)]
+  const finding = (await search(OVER_HTTP, false)).find(({ rule }) => rule === 'no-timeout')!
+  const scenario = { ...DEFAULT_SCENARIO, general: true }
+  const retry = async (files: Files) => {
+    const heard: SwarmNews[] = []
+    const task = { kind: 'retry' as const, scenario, finding }
+    await runtime.swarm!({ run: { ...buggy, files }, task }, { news: (one) => void heard.push(one) })
+    return heard.at(-1)
+  }
+  const { file, text } = finding.code!
+  const mistyped = textOf(buggy.files, file)!.replace(text, text.replace(')', ', timout=2)'))
+  expect(await retry({ ...buggy.files, [file]: mistyped })).toMatchObject({
+    kind: 'failed-again',
+    finding: { rule: 'exception', exception: expect.stringContaining('timout') },
+  })
+  expect(await retry(cured.files)).toMatchObject({ kind: 'passed' })
 })
