@@ -12,7 +12,7 @@ import { sendSetUp, setUpRequestsOf } from './set-up-requests.ts'
 import { leaveOut, makeSmaller } from './shrink.ts'
 import { findViolations, recordBaseline, unhandled, type Baseline } from './baseline.ts'
 import { endpointIn, nothingSucceeded, reachOf, type CauseIn } from './reach.ts'
-import { warmUpOf } from './warm-up.ts'
+import { warmUp } from './warm-up.ts'
 import { setUp } from './workload.ts'
 
 /** How many seeds in a row share one boot of the lab. The world's own seed is the first of them. */
@@ -195,8 +195,9 @@ export class Swarm {
     if (booted.problem !== null) return booted
     const { world } = booted
     const { scenario, lab } = this.#deps
-    if (scenario.general) await world.runUntil(world.now + warmUpOf(lab))
-    const problem = await sendSetUp(world, setUpRequestsOf(scenario))
+    const requests = setUpRequestsOf(scenario)
+    const waits = scenario.general || scenario.workload !== undefined || requests.length > 0
+    const problem = (waits ? await warmUp(world, lab) : null) ?? (await sendSetUp(world, requests))
     if (scenario.workload && problem === null) await setUp(world, scenario.workload)
     return { world, problem }
   }

@@ -13,7 +13,7 @@ import { setUpRequestsOf } from '../../checks/explore/set-up-requests.ts'
 import { sayReach } from '../output/reach.ts'
 import { Progress } from '../output/search-progress.ts'
 import { exploredSchema, foundSchema, runsSchema } from '../search/messages.ts'
-import { noRequests, resolveScenario, setUpOf, type ScenarioOptions } from '../search/scenario-source.ts'
+import { noRequests, OF_CHECKS, resolveScenario, setUpOf, type ScenarioOptions } from '../search/scenario-source.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
 import { readTarget, type Target } from '../search/target.ts'
 import { writeOut } from '../search/write-findings.ts'
@@ -54,7 +54,7 @@ export async function exploreCommand(dir: string, options: ExploreCommand): Prom
     const read = await readTarget(dir, options)
     const { written, source, target } = await resolveScenario(dir, 'explore.yaml', options, read, sandboxes)
     if (source === null) throw noRequests(dir, 'explore.yaml')
-    const asked = source === "of the folder's checks" ? written.written.slice(0, MAX_FROM_CHECKS) : written.written
+    const asked = source === OF_CHECKS ? written.written.slice(0, MAX_FROM_CHECKS) : written.written
     const requests = asked
       .map(({ request, at }, i) => ({ at: at ?? 0, request: numbered(request, i + 1) }))
       .sort((a, b) => a.at - b.at)

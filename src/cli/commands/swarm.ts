@@ -91,8 +91,8 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     // If no request succeeds, every seed fails in the same way.
     const isHopeless = reach.length > 0 && !reach.some(({ result }) => result === 'reached')
     const { json = false } = options
-    const save = (finding: Finding, name: string) =>
-      saveFinding(finding, name, dir, setUpOf(options, asked.written), options)
+    const before = setUpOf(options, asked.written)
+    const save = (finding: Finding, name: string) => saveFinding(finding, name, dir, before, options)
     const finish = async (
       found: Pick<Report, 'findings' | 'runs' | 'tried' | 'left' | 'problems'>,
     ): Promise<Report> => {
@@ -105,7 +105,7 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
       if (!json) say(dim(`Aiming faults at the requests ${source}, for up to ${seconds(ms)}`))
       const report = await finish(await searchByRules(leader, { ms, json }, save))
       if (json) sayJson(jsonOfFindings(report))
-      else sayVerdict(report, options)
+      else sayVerdict(report, options, before)
       return report.findings.length + report.problems.length === 0 ? OK : FAILED
     }
     const seeds = isHopeless ? options.seeds.slice(0, 1) : options.seeds
@@ -164,7 +164,7 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     if (options.json) sayJson({ ...jsonOf(report), endpoints: reach })
     else {
       sayReport(report, dir, options)
-      sayWritten(written, target.lesson ? null : dir, options.cluster, setUpOf(options, asked.written))
+      sayWritten(written, target.lesson ? null : dir, options.cluster, before)
     }
     return failures.length + mismatches.length === 0 ? OK : FAILED
   } finally {

@@ -1,6 +1,7 @@
 import { swarmNewsSchema, type Finding, type SwarmNews } from '../../contract/swarm.ts'
 import { plural } from '../../lib/plural.ts'
 import { indent, plain } from '../../lib/terminal-text.ts'
+import { optionsText } from '../input/options-text.ts'
 import { dim, mark, say, seconds, strong } from '../output/print.ts'
 import { Progress } from '../output/search-progress.ts'
 import { nothingSchema } from '../search/messages.ts'
@@ -62,7 +63,7 @@ export async function searchByRules(
   return { ...found, problems: !ended && found.runs === 0 ? [TOO_SHORT] : [] }
 }
 
-export function sayVerdict(report: Report, { out }: Outputs): void {
+export function sayVerdict(report: Report, { out, cluster }: Outputs, before: string[]): void {
   const { findings, problems, left, wallMs } = report
   say(`\n${mark(findings.length + problems.length === 0)} ${strong(verdictOf(report))} ${dim(`(${seconds(wallMs)})`)}`)
   if (left > 0) say(`  ${leftText(left)}`)
@@ -71,7 +72,7 @@ export function sayVerdict(report: Report, { out }: Outputs): void {
     dim(
       out === undefined
         ? '  Add --out FOLDER to save each finding as a pytest check, and as a run for the debugger.'
-        : `  The checks are in ${plain(out)}. Copy them to checks/, and \`faultline test\` fails until the bugs are cured.`,
+        : `  The checks are in ${plain(out)}. Copy them to checks/, and \`faultline test DIR${plain(optionsText({ cluster, before }))}\` fails until the bugs are cured.`,
     ),
   )
 }

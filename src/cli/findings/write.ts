@@ -6,6 +6,7 @@ import type { Finding } from '../../contract/swarm.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { messageOf } from '../../lib/error-message.ts'
 import { shellQuote } from '../../lib/shell-quote.ts'
+import { optionsText } from '../input/options-text.ts'
 import { htmlOf } from './html.ts'
 import { junitOf } from './junit.ts'
 import type { Report, Reported } from './report.ts'
@@ -45,7 +46,7 @@ export async function saveFinding(
   if (finding.check) await write('--out', path.join(out, `test_${name}.py`), finding.check.text)
   return {
     ...finding,
-    open: `faultline open ${[dir, ...(cluster ? ['--cluster'] : []), '--finding', file].map(shellQuote).join(' ')}`,
+    open: `faultline open ${shellQuote(dir)}${optionsText({ cluster, finding: file })}`,
   }
 }
 

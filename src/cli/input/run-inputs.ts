@@ -1,11 +1,17 @@
 import { readFile } from 'node:fs/promises'
+import * as z from 'zod/mini'
 import { CLUSTER_FILE } from '../../contract/cluster-files.ts'
 import type { TimedCommand } from '../../contract/commands.ts'
 import { faultSpecSchema } from '../../contract/faults.ts'
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { issueText } from '../../contract/schema-error-text.ts'
+import { setUpCommandsOf } from '../../contract/set-up.ts'
+import { parseJson } from '../../lib/parse-json.ts'
+import { optionsText } from './options-text.ts'
+import { warn } from '../../node/warnings.ts'
 import { messageOf } from '../../lib/error-message.ts'
+import { plain } from '../../lib/terminal-text.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { scheduleSchema, type Schedule } from '../../checks/explore/schedule.ts'
 import { readFault as readSpec } from '../../checks/grade/read-fault.ts'
@@ -116,6 +122,9 @@ export function readFaults(source: string, index: number, what: string, otherwis
   )
 }
 
+/** A saved finding has this besides its schedule. */
+const setUpSchema = z.object({ before: z.array(z.string()) })
+
 /** `--schedule FILE`: reads a run that swarm or explore has saved. */
 export async function readSchedule(file: string, lab: Lab): Promise<Schedule> {
   const what = `--schedule ${file}`
@@ -128,6 +137,11 @@ export async function readSchedule(file: string, lab: Lab): Promise<Schedule> {
   if (!lab.cluster && schedule.commands.some(({ command }) => command.type === 'kubectl'))
     throw new UsageError(
       `${what} has kubectl commands, but this lab has no cluster. Add --cluster, or an empty file ${CLUSTER_FILE}.`,
+    )
+  const before = setUpSchema.safeParse(parseJson(source)).data?.before ?? []
+  if (before.length > 0 && setUpCommandsOf(lab).length === 0)
+    warn(
+      `${what} was recorded with set-up steps, and may go differently without them. Add${plain(optionsText({ before }))}`,
     )
   return schedule
 }

@@ -2,6 +2,7 @@ import type * as z from 'zod/mini'
 import type { LinkMoment } from '../../contract/link.ts'
 import { plural } from '../../lib/plural.ts'
 import { shellQuote } from '../../lib/shell-quote.ts'
+import { optionsText } from '../input/options-text.ts'
 import type { BrowserName } from '../browser/browser.ts'
 import type { Difference } from '../../checks/explore/compare-logs.ts'
 import { describe, type Injected, type Schedule } from '../../checks/explore/schedule.ts'
@@ -71,16 +72,10 @@ export function jsonOf({ seeds, failures, mismatches, verified, wallMs }: SwarmR
 export function sayReport(
   report: SwarmReport,
   dir: string,
-  { request = [], kubectl = [], before = [], header = [], cluster }: ScenarioOptions = {},
+  { cluster, checks, before, setup, header, request, kubectl }: ScenarioOptions & { checks?: string } = {},
 ): void {
-  const options = [
-    ...(cluster ? ['--cluster'] : []),
-    ...before.flatMap((one) => ['--before', one]),
-    ...header.flatMap((one) => ['--header', one]),
-    ...request.flatMap((one) => ['--request', one]),
-    ...kubectl.flatMap((one) => ['--kubectl', one]),
-  ]
-  const again = `faultline swarm ${[dir, ...options].map(shellQuote).join(' ')}`
+  const options = optionsText({ cluster, checks, before, setup, header, request, kubectl })
+  const again = `faultline swarm ${shellQuote(dir)}${options}`
   const { failures, mismatches } = report
   for (const [what, group] of Map.groupBy(failures, ({ run }) => `${run.broken[0]!.rule}: ${run.broken[0]!.subject}`))
     sayGroup(what, group, again)
@@ -109,14 +104,8 @@ export function sayWritten(files: string[], project: string | null, cluster = fa
   const more = files.length > MAX_NAMED ? ` and ${files.length - MAX_NAMED} more` : ''
   say(dim(`  wrote ${plain(files.slice(0, MAX_NAMED).join(', '))}${more}`))
   if (project === null) return
-  const words = [
-    project,
-    ...(cluster ? ['--cluster'] : []),
-    ...before.flatMap((one) => ['--before', one]),
-    '--schedule',
-    first,
-  ]
-  say(dim(`  replay one: faultline run ${plain(words.map(shellQuote).join(' '))}`))
+  const options = optionsText({ cluster, before, schedule: first })
+  say(dim(`  replay one: faultline run ${plain(shellQuote(project) + options)}`))
 }
 
 function sayGroup(what: string, group: Failure[], again: string): void {

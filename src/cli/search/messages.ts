@@ -26,7 +26,7 @@ export type Call =
   /** Returns the requests that a project's checks send on a lab without faults. */
   | { kind: 'requests'; project: Project; checks: Files }
   /** Finds requests for a scenario that has none. */
-  | { kind: 'swarm.plan'; project: Project; scenario: Scenario; seed: number }
+  | { kind: 'swarm.plan'; project: Project; scenario: Scenario; seed: number; checks: PlainRequest[] }
   /** Returns what the requests get without faults. */
   | { kind: 'swarm.reach'; seed: number }
   | { kind: 'swarm.open'; project: Project; scenario: Scenario }

@@ -1,12 +1,13 @@
-import { MAX_GATHERED, type Scenario } from '../../checks/explore/scenario.ts'
+import { MAX_GATHERED, type PlainRequest, type Scenario } from '../../checks/explore/scenario.ts'
 import { planned, type WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { nothingSchema, plannedSchema, reachListSchema, type Project } from './messages.ts'
 import type { SearchSandbox } from './sandbox.ts'
-import { noRequests } from './scenario-source.ts'
+import { noRequests, OF_CHECKS } from './scenario-source.ts'
 
 const SOURCES: Record<string, string> = {
+  checks: "the folder's checks",
   openapi: "the services' OpenAPI descriptions",
   source: "the routes in the services' code",
   root: "the services' root addresses",
@@ -22,7 +23,8 @@ export interface Planned {
 
 /**
  * Opens a swarm in `sandbox`, and runs it without faults in the world of `seed`. `source` is that of the written
- * requests; without any, the services are asked for theirs.
+ * requests; without any, the services are asked for theirs. The general rules also add those to the requests of checks,
+ * or else saving one finding as a check would narrow every later search to it.
  */
 export async function planSwarm(
   sandbox: SearchSandbox,
@@ -30,12 +32,12 @@ export async function planSwarm(
   { written, before: _before, ...rest }: WrittenScenario,
   source: string | null,
 ): Promise<Planned> {
-  const asked = source === "of the folder's checks" ? written.slice(0, MAX_GATHERED) : written
-  const given = { ...rest, requests: planned(asked, rest.length) }
+  const asked = source === OF_CHECKS ? written.slice(0, MAX_GATHERED) : written
+  const checks = written.map(({ request }) => request)
   const plan =
-    source === null
-      ? await findRequests(sandbox, dir, project, given, seed)
-      : { scenario: given, source, reach: [], notes: [] }
+    source === null || (source === OF_CHECKS && rest.general)
+      ? await findRequests(sandbox, dir, project, rest, seed, checks)
+      : { scenario: { ...rest, requests: planned(asked, rest.length) }, source, reach: [], notes: [] }
   await sandbox.call({ kind: 'swarm.open', project, scenario: plan.scenario }, nothingSchema)
   const reach = await sandbox.call({ kind: 'swarm.reach', seed }, reachListSchema)
   return { ...plan, reach: [...reach, ...plan.reach] }
@@ -47,9 +49,10 @@ async function findRequests(
   project: Project,
   given: Scenario,
   seed: number,
+  checks: PlainRequest[],
 ): Promise<Planned> {
   const { problem, sources, ...plan } = await sandbox.call(
-    { kind: 'swarm.plan', project, scenario: given, seed },
+    { kind: 'swarm.plan', project, scenario: given, seed, checks },
     plannedSchema,
   )
   if (problem !== null) throw new UsageError(`the lab of ${dir} could not be searched: ${problem}`)

@@ -12,6 +12,8 @@ import { SearchSandbox } from './sandbox.ts'
 import { readScenario } from './scenario.ts'
 import type { Target } from './target.ts'
 
+export const OF_CHECKS = "of the folder's checks"
+
 /** The options that `swarm` and `explore` share. */
 export interface ScenarioOptions {
   request?: string[]
@@ -74,7 +76,7 @@ export async function resolveScenario(
   const requests = await sandbox.call({ kind: 'requests', project: { files, lab }, checks }, requestsSchema)
   sandbox.dispose()
   return sending(
-    "of the folder's checks",
+    OF_CHECKS,
     requests.map((request) => ({ request, at: null })),
   )
 }

@@ -41,7 +41,10 @@ export class Searcher {
       case 'requests':
         return requestsOfChecks(this.#inside, call.project, call.checks)
       case 'swarm.plan':
-        return this.#plannerOf(call.project).plan(worldSeedOf(call.seed), call.scenario, { sent: [], checks: [] })
+        return this.#plannerOf(call.project).plan(worldSeedOf(call.seed), call.scenario, {
+          sent: [],
+          checks: call.checks,
+        })
       case 'swarm.reach':
         return (await this.#opened().withoutFaults(call.seed)).reach
       case 'swarm.open':

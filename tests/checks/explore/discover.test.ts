@@ -204,6 +204,14 @@ describe('[E23] a set-up request', () => {
     expect(lines).toEqual([...REACHED, 'skipped 0 DELETE api/items/{item_id}', 'skipped 0 GET api/createdb'])
   })
 
+  it('is not repeated for a saved check, nor are the values that an earlier search has made up', async () => {
+    const scenario = { setup: setup('/createdb') }
+    const first = await discover({ api }, { scenario })
+    const write = first.calm.during.find(({ request }) => request.method === 'POST')!.request
+    const second = await discover({ api }, { scenario, checks: [...scenario.setup, write] })
+    expect(second.scenario).toEqual(first.scenario)
+  })
+
   it('ends the search if it fails', async () => {
     const { problem, broken } = await discover({ api }, { scenario: { setup: setup('/seed') } })
     expect(problem).toBe('GET http://api:8000/seed of the setup got 500')

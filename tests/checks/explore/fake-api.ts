@@ -1,7 +1,7 @@
 import type { Files } from '../../../src/contract/files.ts'
 import type { LabService } from '../../../src/contract/lab.ts'
 import { Planner } from '../../../src/checks/explore/discover/planner.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '../../../src/checks/explore/scenario.ts'
+import { DEFAULT_SCENARIO, type PlainRequest, type Scenario } from '../../../src/checks/explore/scenario.ts'
 import { Swarm } from '../../../src/checks/explore/swarm.ts'
 import { parseJson } from '../../../src/lib/parse-json.ts'
 import { booted, lab, service, str, text, type Script } from '../../kernel/fake-process.ts'
@@ -42,6 +42,7 @@ const scriptOf = (handler: Handler): Script<{ store: Store }> => ({
 
 export interface Extras {
   files?: Files
+  checks?: PlainRequest[]
   scenario?: Partial<Scenario>
   service?: Partial<LabService>
 }
@@ -49,7 +50,7 @@ export interface Extras {
 /** Finds the workload of these services, and opens a swarm with it. */
 export async function discover(
   handlers: Record<string, Handler>,
-  { files = {}, scenario, service: more }: Extras = {},
+  { files = {}, checks = [], scenario, service: more }: Extras = {},
 ) {
   const scripts = Object.fromEntries(Object.entries(handlers).map(([name, handler]) => [name, scriptOf(handler)]))
   const theLab = lab(...Object.keys(handlers).map((name) => service(name, { ports: [8000], ...more })))
@@ -58,7 +59,7 @@ export async function discover(
     await world.runUntil(1e9)
     return { world, problem: null }
   })
-  const plan = await planner.plan(0, { ...DEFAULT_SCENARIO, ...scenario }, { sent: [], checks: [] })
+  const plan = await planner.plan(0, { ...DEFAULT_SCENARIO, ...scenario }, { sent: [], checks })
   const swarm = new Swarm({ lab: theLab, scenario: plan.scenario, boot: planner.boot })
   const { calm, broken, reach } = await swarm.withoutFaults(1)
   const lines = [...reach, ...plan.reach].map(

@@ -6,11 +6,13 @@ import type { World } from '../../../kernel/index.ts'
 import { eventsOf, reachOf, type CauseIn } from '../reach.ts'
 import { distinct, MAX_GATHERED, spread, withHeaders, wordsOf, type PlainRequest } from '../scenario.ts'
 import { errorOf, statusOf, succeeded } from '../sent-requests.ts'
+import { setUpRequestsOf } from '../set-up-requests.ts'
 import { Attempts, type Attempt } from './attempts.ts'
 import { chooseSteps, pruned } from './choose-steps.ts'
 import { findOperations, type Found } from './find-operations.ts'
 import { endpointOf, MULTIPART, type Operation } from './operations.ts'
 import { originsOf } from './origins.ts'
+import { MADE_UP } from './samples.ts'
 import { Trials } from './trials.ts'
 import { tryDeletes, tryOperations, type Tried } from './try-operations.ts'
 
@@ -37,12 +39,13 @@ export async function gatherTraffic(
   given: Given,
 ): Promise<Traffic> {
   const trials = new Trials(world, scenario.headers ?? [])
-  const { requests, sources, notes } = await usable(trials, given)
+  const { requests, sources, notes } = await usable(trials, given, setUpRequestsOf(scenario))
   const origins = originsOf(world, lab)
   const found: Found[] = []
   for (const origin of origins) {
     const one = await findOperations(trials, origin, files)
     if (one) found.push(one)
+    else notes.push(`${origin.service.name} gets no requests from the search: ${origin.origin} does not respond.`)
   }
   const hasMore = requests.length > 0 || found.some(({ source }) => source !== 'root')
   // A worker or a dashboard has the same code as the API beside it, but does not serve its routes.
@@ -114,14 +117,19 @@ export async function gatherTraffic(
   }
 }
 
-/** The given requests that reach a service. */
-async function usable(trials: Trials, given: Given) {
+/**
+ * The given requests that reach a service. A saved check has those of an earlier search, which are left out: its set-up
+ * must run only once, and its values would collide with those of the workload.
+ */
+async function usable(trials: Trials, given: Given, setup: PlainRequest[]) {
   const requests: PlainRequest[] = []
   const sources = new Set<Traffic['sources'][number]>()
   const notes: string[] = []
   let surplus = 0
   for (const source of ['sent', 'checks'] as const) {
     for (const request of given[source].map((one) => withHeaders(one, trials.headers))) {
+      const isSetUp = setup.some((one) => gistOf(one) === gistOf(request))
+      if (isSetUp || (source === 'checks' && MADE_UP.test(gistOf(request)))) continue
       if (distinct([...requests, request]).length === requests.length) continue
       const sent = requests.length < MAX_GATHERED ? await trials.send(request) : null
       if (sent === null) surplus++
@@ -136,6 +144,9 @@ async function usable(trials: Trials, given: Given) {
   if (surplus > 0) notes.push(`A search takes at most ${MAX_GATHERED} given requests, so it left out ${surplus}.`)
   return { requests, sources, notes }
 }
+
+/** A check writes the same JSON with other spaces. */
+const gistOf = (request: PlainRequest): string => `${wordsOf(request)} ${request.body.replaceAll(/\s/g, '')}`
 
 /** Whether a 500 is the project's own doing: not that of a guessed body, or of a host that the lab lacks. */
 function isOwnError({ operation, step, sent }: Attempt, world: World): boolean {
@@ -174,7 +185,7 @@ function leftOut(
         : status === 500 && isGuess(operation)
           ? 'Its body was guessed, so this is no finding.'
           : ''
-  return { ...reach, detail: `${reach.detail} ${advice}`.trim() }
+  return { ...reach, detail: [reach.detail, advice].filter(Boolean).join(/[.?!…]$/.test(reach.detail) ? ' ' : '. ') }
 }
 
 /** Whether a request calls this operation of the service at `hosts`. */

@@ -1,6 +1,7 @@
 import type { Scenario } from '../scenario.ts'
 import { sendSetUp, setUpRequestsOf } from '../set-up-requests.ts'
 import type { SwarmDeps } from '../swarm.ts'
+import { failureAmong, warmUp } from '../warm-up.ts'
 import { gatherTraffic, type Given, type Project, type Traffic } from './gather-traffic.ts'
 
 type Booted = Awaited<ReturnType<SwarmDeps['boot']>>
@@ -22,11 +23,12 @@ export class Planner {
     const nothing = { scenario, sources: [], notes: [], reach: [] }
     if (problem !== null) return { ...nothing, problem }
     const ready = world.checkpoint()
-    const refusal = await sendSetUp(world, setUpRequestsOf(scenario))
+    const refusal = (await warmUp(world, this.#project.lab)) ?? (await sendSetUp(world, setUpRequestsOf(scenario)))
     const traffic = refusal !== null ? nothing : await gatherTraffic(world, this.#project, scenario, given)
+    const crashLoop = traffic.scenario.requests.length === 0 ? failureAmong(world, world.processes()) : null
     if (ready === null) this.dispose()
     else await world.restore(ready)
-    return { ...traffic, problem: refusal }
+    return { ...traffic, problem: refusal ?? crashLoop }
   }
 
   readonly boot: SwarmDeps['boot'] = async (seed) => {

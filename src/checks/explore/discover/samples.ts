@@ -168,3 +168,6 @@ function numberIn(schema: Node, usual: number): number {
   const step = numberOf(schema['multipleOf'])
   return step ? Math.ceil(near / step) * step : near
 }
+
+/** Matches the unique texts above, once they have their round. */
+export const MADE_UP = /\bte[sx]t\d+x\d{3}/
