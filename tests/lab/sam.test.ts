@@ -545,6 +545,16 @@ describe('[Q5] queues, topics and tables of a template', () => {
     expect(calls.map(({ input }) => input['QueueName'])).toEqual(['Dead', 'Retry', 'Orders'])
   })
 
+  it('name the queue for their dead letters by its ARN', () => {
+    const queues = `  Dead: {Type: AWS::SQS::Queue}
+  Jobs: {Type: AWS::SQS::Queue, Properties: {RedrivePolicy: {deadLetterTargetArn: !Ref Dead, maxReceiveCount: 3}}}
+`
+    expect(problem('', queues)).toMatchObject({
+      message: '`deadLetterTargetArn` must be an ARN',
+      help: 'Write !GetAtt NAME.Arn in place of !Ref NAME.',
+    })
+  })
+
   it('may filter the messages for a function', () => {
     const { notes } = lab(
       hello(

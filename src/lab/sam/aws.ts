@@ -6,7 +6,7 @@ import type { FunctionEvent } from './events.ts'
 import type { ReadFunction } from './function.ts'
 import { plainText } from './intrinsics.ts'
 import { AWS, AWS_PORT, nameIn } from './names.ts'
-import { propertiesOf, within, type KnownType } from './properties.ts'
+import { entriesOf, propertiesOf, within, type KnownType } from './properties.ts'
 import type { Template } from './template.ts'
 
 type Values = Record<string, unknown>
@@ -93,8 +93,16 @@ function checkFifoName(name: Field | undefined, fifo: Field | undefined): void {
     wrong(name, 'the name of a FIFO queue or topic must end in .fifo', `Write ${text}.fifo`)
 }
 
+/** `!Ref` gives a queue's URL, which AWS refuses here. */
+function checkRedrive(policy: Field | undefined): void {
+  const target = entriesOf(policy).get('deadLetterTargetArn')
+  if (target && plainText(target.value)?.startsWith('arn:') === false)
+    wrong(target, '`deadLetterTargetArn` must be an ARN', 'Write !GetAtt NAME.Arn in place of !Ref NAME.')
+}
+
 function queue(name: string, fields: Map<string, Field>): AwsCall {
   checkFifoName(fields.get('QueueName'), fields.get('FifoQueue'))
+  checkRedrive(fields.get('RedrivePolicy'))
   const { QueueName: _name, FifoQueue: isFifo, ...attributes } = valuesOf(fields)
   return {
     service: 'sqs',
