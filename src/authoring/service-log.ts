@@ -16,9 +16,10 @@ export const isNotStarted = ({ notStarted }: CheckResult): boolean => notStarted
  * none broke. If several broke, it is the first one, because the others' errors follow from it.
  */
 export function failingServiceLog(result: CheckResult, events: readonly LabEvent[]): string {
+  const retried = podsOfCompletedJobs(events)
   const broken = result.events
     .map((seq) => events[seq])
-    .filter((event) => event !== undefined && isOwnFailure(event))
+    .filter((event) => event !== undefined && isOwnFailure(event) && !retried.has(event.process))
     .sort((a, b) => a!.seq - b!.seq)
   for (const process of new Set(broken.map((event) => event!.process))) {
     const lines = logOf(events, [process], ['stderr'])
@@ -33,6 +34,16 @@ export function failingServiceLog(result: CheckResult, events: readonly LabEvent
       ].join('\n')
   }
   return ''
+}
+
+/** A Job is meant to retry, so its failed attempts explain nothing once it has completed. */
+function podsOfCompletedJobs(events: readonly LabEvent[]): Set<string> {
+  const [jobs, pods] = [new Set<string>(), new Set<string>()]
+  for (const event of events.toReversed()) {
+    if (event.kind === 'cluster.event' && event.reason === 'Completed') jobs.add(event.object)
+    if (event.kind === 'cluster.pod' && jobs.has(`job/${event.workload}`)) pods.add(event.process)
+  }
+  return pods
 }
 
 /** Whether the service failed on its own, not because of a fault or the check itself. A Job ends with code 0. */

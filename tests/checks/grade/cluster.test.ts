@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { failingServiceLog } from '../../../src/authoring/service-log.ts'
 import { deployment, manifest, service } from '../../servers/kubernetes/harness.ts'
 import { grade } from './harness.ts'
 
@@ -93,4 +94,25 @@ it('[KU10] fails every check with the traceback of a pod that keeps crashing', a
   const graded = await grade(project({}, 1, '1 / 0\n'), { 'checks/test_a.py': ROLLOUT })
   expect(graded.of('test_rollout').message).toMatch(/^orders did not start: pod orders-\S+ is /)
   expect(JSON.stringify(graded)).toContain('ZeroDivisionError')
+})
+
+it.each([
+  [0, true],
+  [1, false],
+])('blames a failed attempt only if its Job never completes: backoffLimit %i', async (backoffLimit, isBlamed) => {
+  const containers = [{ name: 'migrate', image: 'orders:v2', command: ['python', 'migrate.py'] }]
+  const spec = { backoffLimit, template: { spec: { restartPolicy: 'Never', containers } } }
+  const job = manifest({ apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'migrate' }, spec })
+  const lock = `LOCKED = [False, True]\n@app.get('/locked')\nasync def locked():\n    return LOCKED.pop()\n`
+  const files = {
+    ...project({}, 1, APP.replace('VERSION', '1') + lock),
+    'k8s/jobs/migrate.yaml': job,
+    'orders-v2/migrate.py': `import httpx2\nif httpx2.get('http://orders/locked').json():\n    raise RuntimeError('lock timeout')\n`,
+  }
+  const check = `def test_it(lab):\n    lab.kubectl('apply -f k8s/jobs/migrate.yaml')\n    lab.sleep(30)\n    assert False, 'wrong'\n`
+  const graded = await grade(files, { 'checks/test_a.py': check })
+  const result = graded.of('test_it')
+  expect(result.message).toBe('wrong')
+  const shown = failingServiceLog(result, [...graded.logs.values()].flat())
+  expect(shown.includes('RuntimeError: lock timeout')).toBe(isBlamed)
 })
