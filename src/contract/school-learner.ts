@@ -56,6 +56,8 @@ export interface OwnStanding extends LessonStanding {
   isPassed: boolean
   /** If work that arrived now would be late: by how many days, and the share of its points that it would keep. */
   lateNow: { days: number; credit: number } | null
+  /** What the latest regrade has done to the grade, unless later work or a decision has replaced that. */
+  regrade?: { at: number; text: string }
   /** Those with a grade or waiting for one, the earliest first. `fingerprint`: the start of their files' SHA-256. */
   submissions: { at: number; fingerprint: string }[]
 }

@@ -18,7 +18,7 @@ export interface GradeChange {
 const figureText = ({ points, pointsMax, isExcused }: Figure): string =>
   isExcused ? 'excused' : points === null ? 'no grade' : `${points} of ${pointsMax}`
 
-export const changeText = ({ before, after }: GradeChange): string =>
+export const changeText = ({ before, after }: Pick<GradeChange, 'before' | 'after'>): string =>
   `from ${figureText(before)} to ${figureText(after)}`
 
 /** [SC8] Returns the grades of a class that change if each first entry is replaced by the second. */

@@ -2,6 +2,7 @@ import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { better, rank, round } from '../../grading/best-attempt.ts'
 import { daysAfter } from '../../grading/lateness/deadline.ts'
+import type { Timing } from '../../grading/lateness/timing.ts'
 import type { SyllabusEntry, Written } from '../course/entry.ts'
 import type { Facts, HandIn } from './facts.ts'
 import type { Summary } from './tables.ts'
@@ -17,6 +18,13 @@ const isBetter = (one: Summary, other: Summary): boolean =>
 /** [SC6] A lesson has one maximum. Points that were given out of another keep their share. */
 export const rescaled = (points: number, outOf: number | null, pointsMax: number): number =>
   !outOf || outOf === pointsMax ? points : round((points * pointsMax) / outOf)
+
+/** How late work is that arrives `at` that time. An instructor's `isLate` overrules the deadline. */
+export function timingOf(at: number, due: number | null, timeZone: string | null, isLate?: boolean | null): Timing {
+  const days = due === null ? 0 : daysAfter(due, at, timeZone)
+  const late = isLate ?? days > 0
+  return { at, timeSource: 'table', late, daysLate: late ? days : 0 }
+}
 
 /**
  * [SC4, SC5] One learner's grade in one lesson. It follows from the arguments alone. `rank` is what `faultline grade`
@@ -40,11 +48,9 @@ export function standingFrom(
       (one, twin) => (twin.fingerprint === fingerprint && isBetter(twin.summary, one.summary) ? twin : one),
       own,
     )
-    const days = due === null ? 0 : daysAfter(due, at, policy.timeZone)
-    const late = decision.late ?? written.late ?? days > 0
     const sitting = summary.sitting && { ...summary.sitting, needed: scaled(summary.sitting.needed, summary.pointsMax) }
     const grade = { points: scaled(summary.points, summary.pointsMax), sitting }
-    const timing = { at, timeSource: 'table', late, daysLate: late ? days : 0 } as const
+    const timing = timingOf(at, due, policy.timeZone, decision.late ?? written.late)
     return { ...timing, place: id, key: fingerprint, grade, summary }
   }
   const ranked = (some: Graded[], attempts: number) =>

@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import type { Regrade } from '../../contract/school-teach.ts'
 import { plural } from '../../lib/plural.ts'
+import { changeText } from '../course/grade-changes.ts'
 import { factsChanged, standingsChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
 import { reasonField } from '../http/fields.ts'
@@ -53,7 +54,14 @@ async function apply(call: Call<'instructor', { id: string; reason: string }>): 
     await sql`update submissions set key = next.key, grade = next.grade, summary = next.summary, failed = next.failed
       from regrade_results as next where regrade_id = ${id} and id = submission_id`.execute(db)
     const text = `Regraded ${plural(preview.total - preview.kept, 'submission')}, which changed ${plural(preview.changes.length, 'grade')}.`
-    await recordEvents(db, now, [{ class_id: classId, lesson, kind: 'regrade', text, author_id: caller.id, reason }])
+    const event = { class_id: classId, lesson, kind: 'regrade', author_id: caller.id } as const
+    const figureOf = (points: number | null) => ({ points, pointsMax: preview.pointsMax, isExcused: false })
+    const ofGrades = preview.changes.map(({ learner, before, after }) => ({
+      ...event,
+      user_id: learner.id,
+      text: `A regrade changed the grade ${changeText({ before: figureOf(before), after: figureOf(after) })}.`,
+    }))
+    await recordEvents(db, now, [...ofGrades, { ...event, text, reason }])
     await factsChanged(db, { classId })
     await standingsChanged(school, db, { classId, lesson })
   })

@@ -1,21 +1,37 @@
 import type { OwnStanding } from '../../contract/school-learner.ts'
 import { round } from '../../grading/best-attempt.ts'
-import { daysAfter } from '../../grading/lateness/deadline.ts'
 import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
-import type { Explained } from '../grades/standings.ts'
+import { timingOf } from '../grades/standing.ts'
+import { explainedOf, type Explained } from '../grades/standings.ts'
+import type { School } from '../school.ts'
+
+/** [SC7] [SC19] A member's grades as their own page shows them. */
+export async function ownStandings(school: School, class_id: string, user_id: string): Promise<OwnStanding[]> {
+  const regrades = await school.db
+    .selectFrom('class_events')
+    .select(['lesson', 'at', 'text'])
+    .where((is) => is.and({ class_id, user_id, kind: 'regrade' }))
+    .orderBy('id', 'desc')
+    .execute()
+  return (await explainedOf(school, class_id, user_id)).map((explained) => {
+    const own = ownStanding(explained, school.now())
+    const last = regrades.find(({ lesson }) => lesson === own.lesson)
+    if (last === undefined || own.isOverridden || own.isExcused || (own.handedIn ?? 0) > last.at.getTime()) return own
+    return { ...own, regrade: { at: last.at.getTime(), text: last.text } }
+  })
+}
 
 /** [SC19] Adds to a standing what its member's page needs in order to say what to do next. */
-export function ownStanding({ standing, facts, written, timeZone }: Explained, now: number): OwnStanding {
+function ownStanding({ standing, facts, written, timeZone }: Explained, now: number): OwnStanding {
   const { opens, due, points, pointsMax, earned, best, isOverridden } = standing
-  const days = due === null ? 0 : daysAfter(due, now, timeZone)
-  const late = facts.decision.late ?? written.late ?? days > 0
-  const credit = creditAfterPenalty({ at: now, timeSource: 'table', late, daysLate: days }, standing)
+  const timing = timingOf(now, due, timeZone, facts.decision.late ?? written.late)
+  const credit = creditAfterPenalty(timing, standing)
   const sitting = facts.handIns.find(({ id }) => id === best)?.summary?.sitting
   return {
     ...standing,
     isOpen: now >= (opens ?? 0),
     isPassed: points !== null && (isOverridden ? points >= pointsMax : (sitting?.passed ?? earned! >= pointsMax)),
-    lateNow: late ? { days, credit: round(credit * 100) / 100 } : null,
+    lateNow: timing.late ? { days: timing.daysLate, credit: round(credit * 100) / 100 } : null,
     submissions: facts.handIns
       .filter(({ summary }) => !summary?.isUngraded)
       .map(({ at, fingerprint }) => ({ at, fingerprint })),

@@ -6,9 +6,9 @@ import { overlay } from '../../course/lesson/overlay.ts'
 import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { shownToLearner } from './result-for-learner.ts'
-import { explainedIn, explainedOf } from '../grades/standings.ts'
+import { explainedIn } from '../grades/standings.ts'
 import { submit } from './enqueue.ts'
-import { ownStanding } from './own-standing.ts'
+import { ownStandings } from './own-standing.ts'
 import { sittingIn } from '../../grading/sitting.ts'
 
 const ownSubmissions = ({ school, inClass, caller }: Call<'member'>) =>
@@ -76,7 +76,6 @@ export const SUBMISSION_ROUTES = [
     method: 'GET',
     path: '/api/classes/:class/standings',
     access: 'member',
-    handle: async ({ school, inClass, caller }) =>
-      (await explainedOf(school, inClass.id, caller.id)).map((one) => ownStanding(one, school.now())),
+    handle: ({ school, inClass, caller }) => ownStandings(school, inClass.id, caller.id),
   }),
 ]

@@ -4,7 +4,7 @@ import { WORK_LIMITS, type OwnStanding } from '../../../../contract/school-learn
 import { Button } from '../../design/index.ts'
 import { Problem, SchoolPage } from '../parts.tsx'
 import { useAccount, usePresentClass, useResource, useSchool } from '../use-school.ts'
-import { explanationOf, gradeText, rulesText, totalText } from './grade-text.ts'
+import { explanationOf, gradeText, rulesText, timeText, totalText } from './grade-text.ts'
 import { SubmissionResult } from './SubmissionResult.tsx'
 import { useSubmissions } from './use-submissions.ts'
 import styles from './learner.module.css'
@@ -59,7 +59,7 @@ function OtherClass({ classId, name }: { classId: string; name: string }) {
 }
 
 function LessonGrade({ classId, standing }: { classId: string; standing: OwnStanding }) {
-  const { lesson, title, isRetired, comment, points } = standing
+  const { lesson, title, isRetired, comment, points, regrade } = standing
   const [isOpen, setOpen] = useState(false)
   const explanation = explanationOf(standing)
   const rules = isRetired ? '' : rulesText(standing)
@@ -72,6 +72,7 @@ function LessonGrade({ classId, standing }: { classId: string; standing: OwnStan
         </span>
       </p>
       {explanation !== '' && <p>{explanation}</p>}
+      {regrade && <p>{`${timeText(regrade.at)}: ${regrade.text}`}</p>}
       {rules !== '' && <p className={styles.soft}>{rules}</p>}
       {comment !== '' && (
         <p className={styles.comment}>

@@ -34,7 +34,8 @@ export function LessonRules() {
           <Link href={`/school/grades/${present.id}`}>{present.name}</Link>
           {standing && (
             <>
-              : <b>{stateText(standing)}.</b> {rulesText(standing)}
+              : <b>{stateText(standing)}.</b> {standing.regrade && `${standing.regrade.text} `}
+              {rulesText(standing)}
               {isBeforeCheck &&
                 canImprove(standing) &&
                 handsInByItself(present, standing) &&
