@@ -83,6 +83,7 @@ No grade changes.`)
       earned: 14,
       isPassed: true,
       lateNow: { days: 1, credit: 0 },
+      regrade: { at: test.time, text: 'A regrade changed the grade from 11 of 14 to 14 of 14.' },
     })
     const history = await test.json<HistoryEntry[]>(instructor, 'GET', `${inClass}/history?user=${learner.id}`)
     expect(history).toContainEqual(
@@ -147,4 +148,18 @@ it('[SC6] [SC61] points that 0.1 gave by hand stay, although the first proof of 
   await applyChange(test.school, { ...proved, before: null, entries: unproved })
   await applyChange(test.school, { ...proved, before: unproved })
   expect(await test.json(learner, 'GET', `${inClass}/standings`)).toMatchObject([{ points: 7, pointsMax: 14 }])
+})
+
+it('[SC7] [SC61] a result of 0.1 wants a regrade once the checks change, although the maximum stays', async () => {
+  const { id, instructor, learner, path: inClass } = await smallClass(test)
+  const attention = async () =>
+    (await test.json<ClassOverview>(instructor, 'GET', `${inClass}/overview`)).attention.map(({ kind }) => kind)
+  await addGraded(test, id, learner, { points: 9, pointsMax: 14 })
+  expect(await attention()).toEqual([])
+  const proved = await plan()
+  await test.school.db.deleteFrom('syllabus').execute()
+  await applyChange(test.school, { ...proved, before: null })
+  expect(await attention()).toEqual([])
+  await applyChange(test.school, { ...proved, entries: proved.entries.map((entry) => ({ ...entry, checks: 'other' })) })
+  expect(await attention()).toEqual(['regrade'])
 })

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import type { LessonStanding } from '../../src/contract/school.ts'
 import type { GradedCheck } from '../../src/grading/grader.ts'
 import { applyChange, planChange } from '../../src/school/course/change.ts'
+import { reportOf } from '../../src/school/course/report.ts'
 import { readSchoolCourse } from '../../src/school/school.ts'
 import { course, lesson, splitCourse } from '../cli/course.ts'
 import { useSchool, type Person } from './fixture.ts'
@@ -14,12 +15,15 @@ const test = useSchool([], {}, { ...course(lesson()), 'lessons/course.yaml': 'ti
 const checks = (...names: string[]) =>
   names.map((name) => ({ id: `checks/test_hello.py::${name}`, outcome: 'passed' }) as GradedCheck)
 
-async function restart(): Promise<void> {
+/** Returns what the school announces. */
+async function restart(): Promise<string> {
   test.school.course = await readSchoolCourse(test.school.course.folder)
-  await applyChange(test.school, await planChange(test.school, { seconds: 300 }))
+  const change = await planChange(test.school, { seconds: 300 })
+  await applyChange(test.school, change)
+  return reportOf(change)
 }
 
-it('[D24] a pass of the whole lesson counts for both halves, and a later one only for the first', async () => {
+it('[D24] [SC8] a pass of the whole lesson counts for both halves, and a later one only for the first', async () => {
   const { id, learner: early, path: inClass } = await smallClass(test)
   const [partly, late] = [await test.addPerson('learner', id, 'Partly'), await test.addPerson('learner', id, 'Late')]
   const whole = { lesson: FIRST, checks: checks('test_says_hello', 'test_status') }
@@ -34,8 +38,12 @@ it('[D24] a pass of the whole lesson counts for both halves, and a later one onl
     fs.writeFileSync(file, text)
   }
   fs.rmSync(path.join(test.school.course.folder, 'lessons', FIRST, 'mutants'), { recursive: true })
-  await restart()
-  await restart()
+  const report = await restart()
+  expect(report).toContain(`It is new: the second half of ${FIRST}.`)
+  expect(report.match(/\w+, \S+: from no grade .*?\./g)).toEqual([
+    'Learner, 01-part/02-hello: from no grade to 3 of 3.',
+  ])
+  expect(await restart()).toBe('')
   const standings = (who: Person) => test.json<LessonStanding[]>(who, 'GET', `${inClass}/standings`)
   expect(await standings(early)).toMatchObject([{ points: 2 }, { points: 3, attempts: 1 }])
   expect(await standings(partly)).toMatchObject([{ points: 1 }, { points: null }])

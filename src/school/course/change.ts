@@ -10,9 +10,9 @@ import type { School } from '../school.ts'
 import { describeChange, successorOf, UNUSED, usageOf } from './describe.ts'
 import { changesIn, changeText, type GradeChange } from './grade-changes.ts'
 import { provedEntries } from './prove.ts'
-import { correctionsIn } from './released-grades.ts'
+import { correctionsIn, noteChecksOfOldResults } from './released-grades.ts'
 import { moveRecords, readRenamed } from './rename.ts'
-import { passSecondHalves } from './split-lessons.ts'
+import { describeSplit, gradesFromWhole, newSecondHalves, passSecondHalf } from './split-lessons.ts'
 import { recordedSyllabus, syllabusOf } from './syllabus.ts'
 import type { SyllabusEntry } from './entry.ts'
 
@@ -93,6 +93,10 @@ export async function planChange(
       })
       grades.push(await changesIn(db, id, inClass))
     }
+  for (const half of newSecondHalves(course, before ?? []).filter(({ splitFrom }) => usage.has(splitFrom))) {
+    lessons.push({ id: half.id, from: half.id, sentences: describeSplit(half), advice: [] })
+    grades.push(await gradesFromWhole(db, half, syllabusOf(entries).get(half.id)!))
+  }
   return {
     before,
     entries,
@@ -122,7 +126,8 @@ export async function applyChange(school: School, change: CourseChange): Promise
     const digests = [...school.course.lessons.values()].map(({ digest }) => digest)
     await db.deleteFrom('regrades').where('applied_at', 'is', null).where('digest', 'not in', digests).execute()
     for (const { id, from } of lessons) if (id !== from) await moveRecords(db, from, id)
-    await passSecondHalves(school, db, before ?? [])
+    if (before === null) await noteChecksOfOldResults(db, entries)
+    for (const half of newSecondHalves(school.course, before ?? [])) await passSecondHalf(school, db, half)
     // Release 0.1 did not record out of how many points were given by hand. The first maximum that is proved counts.
     const unscaled = db.updateTable('decisions').where('points_max', 'is', null)
     for (const { id, pointsMax, digest } of entries)

@@ -1,3 +1,4 @@
+import { sql } from 'kysely'
 import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { rank } from '../../grading/best-attempt.ts'
@@ -29,6 +30,18 @@ export async function correctionsIn(
       return [{ classId, learner, lesson: entry.id, before, after, why }]
     }),
   )
+}
+
+/**
+ * [SC61] Release 0.1 did not record which checks gave a result. One that has the lesson's maximum is taken to be from
+ * its present checks, so that a later change of those asks for a regrade. `db` is a transaction.
+ */
+export async function noteChecksOfOldResults(db: Db, entries: readonly SyllabusEntry[]): Promise<void> {
+  for (const { id, checks, pointsMax } of entries)
+    await sql`
+      update submissions set summary = jsonb_set(summary::jsonb, '{checks}', to_jsonb(${checks}::text))::json
+      where lesson = ${id} and summary->>'checks' = '' and (summary->>'pointsMax')::float8 = ${pointsMax}`.execute(db)
+  await sql`update members set grades_revision = gen_random_uuid()`.execute(db)
 }
 
 type Released = Pick<LessonStanding, 'points' | 'pointsMax' | 'isExcused' | 'due' | 'daysLate'>

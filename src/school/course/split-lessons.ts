@@ -1,45 +1,75 @@
 import { sql } from 'kysely'
 import { isOfWhole } from '../../contract/course-editions.ts'
+import type { Lesson } from '../../contract/lesson.ts'
 import type { Db } from '../database/tables.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { recordEvents, type ClassEvent } from '../grades/events.ts'
+import { gradesOf } from '../grades/class-grades.ts'
+import { NO_FACTS } from '../grades/facts.ts'
+import { standingFrom } from '../grades/standing.ts'
 import type { School } from '../school.ts'
 import type { SyllabusEntry } from './entry.ts'
+import type { GradeChange } from './grade-changes.ts'
+import type { SchoolCourse } from './school-course.ts'
 
-/**
- * [D24] When the second half of a split lesson joins the course, whoever has passed the whole lesson gets that
- * submission for the second half too. `before`: what the school served until now. `db` is a transaction.
- */
-export async function passSecondHalves(school: School, db: Db, before: readonly SyllabusEntry[]): Promise<void> {
-  for (const { lesson: half } of school.course.lessons.values()) {
-    const { id: lesson, splitFrom } = half
-    if (splitFrom === undefined || before.some(({ id }) => id === lesson)) continue
-    // PostgreSQL cannot look into a grade, which may have a NUL.
-    const handedIn = await db
-      .selectFrom('submissions')
-      .select(['id', 'class_id', 'user_id', 'grade'])
-      .where('lesson', '=', splitFrom)
-      .orderBy('at', 'desc')
-      .execute()
-    const passes = handedIn.filter(
-      ({ grade }) =>
-        grade !== null &&
-        grade.points === grade.pointsMax &&
-        isOfWhole(
-          grade.checks.map(({ id }) => id),
-          half,
-        ),
-    )
-    // Each learner's earliest pass.
-    for (const { id, class_id, user_id } of new Map(passes.map((one) => [one.class_id + one.user_id, one])).values()) {
-      await sql`
-        insert into submissions (id, class_id, user_id, lesson, files, at, fingerprint, key, grade, summary, failed)
-        select gen_random_uuid(), class_id, user_id, ${lesson}, files, at, fingerprint, key, grade, summary, failed
-        from submissions where id = ${id}`.execute(db)
-      const text = `The pass of ${splitFrom}, from which this lesson was split, counts for it too.`
-      const event: ClassEvent = { class_id, user_id, lesson, kind: 'course', text }
-      await recordEvents(db, school.now(), [event])
-      await standingsChanged(school, db, { classId: class_id, lesson, user: user_id })
+type SecondHalf = Lesson & { splitFrom: string }
+
+/** The second halves of split lessons that join the course. `before`: what the school served until now. */
+export const newSecondHalves = ({ lessons }: SchoolCourse, before: readonly SyllabusEntry[]): SecondHalf[] =>
+  [...lessons.values()]
+    .map(({ lesson }) => lesson)
+    .filter((one): one is SecondHalf => one.splitFrom !== undefined && !before.some(({ id }) => id === one.id))
+
+/** Each learner's earliest pass of the whole lesson. */
+async function passesOfWhole(db: Db, half: SecondHalf) {
+  // PostgreSQL cannot look into a grade, which may have a NUL.
+  const handedIn = await db
+    .selectFrom('submissions')
+    .select(['id', 'class_id', 'user_id', 'at', 'fingerprint', 'grade', 'summary'])
+    .where('lesson', '=', half.splitFrom)
+    .orderBy('at', 'desc')
+    .execute()
+  const passes = handedIn.filter(
+    ({ grade }) =>
+      grade !== null &&
+      grade.points === grade.pointsMax &&
+      isOfWhole(
+        grade.checks.map(({ id }) => id),
+        half,
+      ),
+  )
+  return [...new Map(passes.map((one) => [one.class_id + one.user_id, one])).values()]
+}
+
+export const describeSplit = ({ splitFrom }: SecondHalf): string[] => [
+  `It is new: the second half of ${splitFrom}. A submission that passed the whole lesson counts for it too.`,
+  'Everybody else has to hand it in. It takes no dates, excuses or points by hand from the first half.',
+]
+
+/** [SC8] Returns the grades that `passSecondHalf` will give. */
+export async function gradesFromWhole(db: Db, half: SecondHalf, entry: SyllabusEntry): Promise<GradeChange[]> {
+  const why = `The pass of ${half.splitFrom}, from which this lesson was split, counts for it too.`
+  const changes: GradeChange[] = []
+  for (const [classId, passes] of Map.groupBy(await passesOfWhole(db, half), (one) => one.class_id)) {
+    const { lessons, rows, written } = await gradesOf(db, classId, [entry])
+    for (const { learner, standings } of rows) {
+      const pass = passes.find(({ user_id }) => user_id === learner.id)
+      if (pass === undefined) continue
+      const facts = { ...NO_FACTS, handIns: [{ ...pass, at: pass.at.getTime() }] }
+      const before = standings[0]!
+      const after = standingFrom(entry, lessons[0]!.policy, facts, written.about(learner.id, entry.id))
+      if (after.points !== before.points) changes.push({ classId, learner, lesson: entry.id, before, after, why })
     }
+  }
+  return changes
+}
+
+/** [D24] Whoever has passed the whole lesson gets that submission for its second half too. `db` is a transaction. */
+export async function passSecondHalf(school: School, db: Db, half: SecondHalf): Promise<void> {
+  for (const { id, class_id, user_id } of await passesOfWhole(db, half)) {
+    await sql`
+      insert into submissions (id, class_id, user_id, lesson, files, at, fingerprint, key, grade, summary, failed)
+      select gen_random_uuid(), class_id, user_id, ${half.id}, files, at, fingerprint, key, grade, summary, failed
+      from submissions where id = ${id}`.execute(db)
+    await standingsChanged(school, db, { classId: class_id, lesson: half.id, user: user_id })
   }
 }
