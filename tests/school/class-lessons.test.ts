@@ -15,7 +15,7 @@ import type {
   ShownLesson,
   Upload,
 } from '../../src/contract/school-lessons.ts'
-import type { ClassOverview, HistoryEntry, Regrade } from '../../src/contract/school-teach.ts'
+import type { ClassOverview, HistoryEntry, Regrade, Replay } from '../../src/contract/school-teach.ts'
 import type { LessonStanding } from '../../src/contract/school.ts'
 import { Grader } from '../../src/grading/grader.ts'
 import { restoreBackup } from '../../src/school/backup/restore.ts'
@@ -77,6 +77,18 @@ async function handIn({ learner, path: at }: Class, main: string, on = test): Pr
 }
 
 const problemsOf = ({ rows }: Upload): string => rows.flatMap(({ problems }) => problems).join('\n')
+
+it('[SC24] a replay has the corrected starter, as a regrade does', async () => {
+  const own = await smallClass(test)
+  await publish(own, await proved(own, helloFolder({ 'start/orders/prices.txt': 'wrong' })))
+  const submission = await handIn(own, SOLVED)
+  await gradeSubmission(test.school, { submission }, grader, ATTEMPT)
+  await publish(own, await proved(own, helloFolder({ 'start/orders/prices.txt': 'corrected' }), 1))
+  const address = `${own.path}/members/${own.learner.id}/lessons/${HELLO}/${submission}`
+  const { code } = await test.json<Replay>(own.instructor, 'GET', address)
+  expect(JSON.stringify(code.edits)).toContain('orders/main.py')
+  expect(JSON.stringify(code.edits)).not.toContain('prices.txt')
+})
 
 describe('a lesson that an instructor adds', () => {
   let own: Class

@@ -1,6 +1,9 @@
 import { editionOfLesson } from '../../contract/earlier-editions.ts'
+import type { Files } from '../../contract/files.ts'
 import type { EarlierEdition } from '../../contract/lesson.ts'
 import { WITHHELD_CHECKS } from '../../contract/withheld.ts'
+import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
+import type { GradedLesson } from '../../grading/grader.ts'
 import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
 import { wholeOf } from './class-view.ts'
@@ -24,4 +27,15 @@ export async function earlierEditionsIn(school: School, classId: string, lesson:
     return editionOfLesson({ ...graded.lesson, checks: Object.fromEntries(checks) })
   })
   return [...own.flatMap(({ as_earlier }) => as_earlier!), ...replaced, ...(original?.earlier ?? [])]
+}
+
+/** A submission's files as they are graded: those that it left as an earlier starter had them are today's. */
+export async function filesToGrade(
+  ofClass: School,
+  classId: string,
+  graded: GradedLesson,
+  files: Files,
+): Promise<Files> {
+  const earlier = ofClass.whole && (await earlierEditionsIn(ofClass, classId, graded.lesson.id))
+  return withCurrentStarter(earlier ? { ...graded, earlier } : graded, files)
 }

@@ -1,9 +1,8 @@
 import { GRADED_RUNS } from '../../contract/grade.ts'
-import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
 import { gradeKey, Grader, variantFor, type Grade, type GradedLesson } from '../../grading/grader.ts'
 import { gradedExamOf } from '../exams/graded-exam.ts'
 import { lessonsOfClass, schoolOfClass } from '../lessons/class-view.ts'
-import { earlierEditionsIn } from '../lessons/earlier.ts'
+import { filesToGrade } from '../lessons/earlier.ts'
 import { proveUpload } from '../lessons/proving.ts'
 import { GRACE_MS } from '../limits.ts'
 import { asProgress } from '../ops/health.ts'
@@ -91,8 +90,7 @@ export async function gradeSubmission(
   let [key, grade] = ['', ungraded(`the course no longer has the lesson ${submission.lesson}`)]
   if (lesson !== undefined) {
     const graded = variantFor(lesson, submission.files)
-    const earlier = ofClass.whole && (await earlierEditionsIn(school, submission.class_id, submission.lesson))
-    const files = withCurrentStarter(earlier ? { ...graded, earlier } : graded, submission.files)
+    const files = await filesToGrade(ofClass, submission.class_id, graded, submission.files)
     key = gradeKey(graded, files, '', randomRuns)
     try {
       grade = (await knownGrade(school, key)) ?? (await grader.grade(graded, files, '', { seconds, randomRuns, ended }))

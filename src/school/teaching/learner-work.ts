@@ -2,10 +2,10 @@ import type { Selectable } from 'kysely'
 import { editsOf } from '../../contract/files.ts'
 import { digestOf } from '../../contract/link-encoding.ts'
 import { LATEST_RUN, type Replay, type Work } from '../../contract/school-teach.ts'
-import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
 import { variantFor, type Grade } from '../../grading/grader.ts'
 import type { Tables } from '../database/tables.ts'
 import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
+import { filesToGrade } from '../lessons/earlier.ts'
 import { learnerIn, lessonIn } from './lookup.ts'
 import { failuresIn } from '../grades/summary.ts'
 
@@ -75,6 +75,7 @@ export const REPLAY_ROUTE = route({
     if (found === undefined) throw notFound('submission')
     const variant = variantFor(graded, found.files)
     const { start, checks } = variant.lesson
+    const files = await filesToGrade(call.school, call.inClass.id, variant, found.files)
     // [G36] A check may have failed only on data from a seed that the lesson does not have.
     const failedOn = found
       .grade!.checks.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
@@ -82,7 +83,7 @@ export const REPLAY_ROUTE = route({
     return {
       ...workOfSubmission(found),
       learner,
-      code: { start: digestOf(start), edits: editsOf(start, withCurrentStarter(variant, found.files)) },
+      code: { start: digestOf(start), edits: editsOf(start, files) },
       gradedWith: { checks, seeds: [...new Set([...variant.seeds, ...failedOn])] },
     }
   },
