@@ -1,11 +1,8 @@
 import type { WaysIn } from '../../contract/school-accounts.ts'
+import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { HttpError, idIn, notFound, route, type Call } from '../http/route.ts'
 import { endOtherSessions } from './sessions.ts'
-
-/** Makes the transactions that change the ways into an account take turns. */
-export const lockAccount = (db: Db, user: string): Promise<unknown> =>
-  db.selectFrom('users').select('id').where('id', '=', user).forUpdate().execute()
 
 /** Runs `remove` in a transaction, and undoes it if the caller could never sign in again. */
 export const removeWayIn = (

@@ -5,6 +5,7 @@ import { BITS } from '../../course/certify/status-list.ts'
 import { earnedBy, missingFor } from '../../grading/certify/awards.ts'
 import { shortId } from '../../grading/certify/register.ts'
 import { uuidOf } from '../../node/uuid.ts'
+import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { notFound, HttpError, type Call } from '../http/route.ts'
 import { achievementsAt, conflictingBadge, holdsOf, resultsOf, TERMS } from './earned.ts'
@@ -34,7 +35,7 @@ export async function issueBadge(call: Call<'member'>, wanted: string): Promise<
 
   await school.db.transaction().execute(async (db) => {
     // One learner's requests take turns here, so that two of them make one badge.
-    await db.selectFrom('users').select('id').where('id', '=', caller.id).forUpdate().execute()
+    await lockAccount(db, caller.id)
     const held = await badgesOf(db, origin, { user_id: caller.id })
     const earlier = conflictingBadge(achievement, all, held)
     if (earlier?.revoked === null) return

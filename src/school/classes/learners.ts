@@ -1,4 +1,5 @@
 import type { Member, Person } from '../../contract/school-teach.ts'
+import type { Role } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
 import { allAtOnce } from '../database/all-at-once.ts'
 
@@ -49,3 +50,12 @@ export async function membersOf(db: Db, classId: string): Promise<Learner[]> {
 
 export const learnersOf = async (db: Db, classId: string): Promise<Learner[]> =>
   (await membersOf(db, classId)).filter(({ role }) => role === 'learner')
+
+/** Their submissions and grades stay. Returns the role that they had, if any. `db` is a transaction. */
+export async function unenrol(db: Db, classId: string, user: string): Promise<Role | undefined> {
+  const from = (table: 'members' | 'check_runs' | 'step_times') =>
+    db.deleteFrom(table).where('class_id', '=', classId).where('user_id', '=', user)
+  await from('check_runs').execute()
+  await from('step_times').execute()
+  return (await from('members').returning('role').executeTakeFirst())?.role
+}

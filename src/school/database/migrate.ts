@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { messageOf } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
+import { lock } from './lock.ts'
 import { ACCOUNTS_AND_GRADES } from './migrations/001-accounts-and-grades.ts'
 import { SAVED_WORK } from './migrations/002-saved-work.ts'
 import { TEACHING } from './migrations/003-teaching.ts'
@@ -56,7 +57,7 @@ export async function migrate(db: Db, last?: string): Promise<void> {
  * The table is still Kysely's, so that release 0.1 recognises a database that is too new for it.
  */
 async function runPending(db: Db, last: string | undefined): Promise<void> {
-  await sql`select pg_advisory_xact_lock(hashtext('faultline migrations'))`.execute(db)
+  await lock(db, 'faultline migrations')
   await sql`create table if not exists kysely_migration (
     name varchar(255) primary key, "timestamp" varchar(255) not null
   )`.execute(db)

@@ -7,6 +7,7 @@ import { editionOf } from '../../course/sitting/rules.ts'
 import { plural } from '../../lib/plural.ts'
 import { courseVersion, faultlineVersion } from '../../node/versions.ts'
 import { worldScript } from '../../publish/site/world-script.ts'
+import { lockAccount } from '../database/lock.ts'
 import { explainedIn } from '../grades/standings.ts'
 import { HttpError, type Call } from '../http/route.ts'
 import { wholeOf } from '../lessons/class-view.ts'
@@ -40,7 +41,7 @@ export async function begin(call: Call<'member'>, lesson: string): Promise<strin
   const versions = { faultline: await faultlineVersion(), course: await versionOf(course), edition: exam.id }
   return school.db.transaction().execute(async (db) => {
     // One candidate's requests take turns here, so that none of them can slip past the limit.
-    await db.selectFrom('users').select('id').where('id', '=', who.user_id).forUpdate().execute()
+    await lockAccount(db, who.user_id)
     const earlier = await db
       .selectFrom('sittings')
       .select(['id', 'ending'])

@@ -3,6 +3,7 @@ import { minutesText } from '../../course/sitting/action-text.ts'
 import { MINUTE } from '../../course/sitting/plan.ts'
 import { plural } from '../../lib/plural.ts'
 import type { Ns } from '../../lib/time.ts'
+import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
 import { HttpError, type Call } from '../http/route.ts'
@@ -68,7 +69,7 @@ export async function continueSitting(school: School, db: Db, sitting: Sitting):
   if (sitting.ending === null) return
   const { id, class_id, user_id, lesson, attempt } = sitting
   // This takes turns with the beginning of another attempt.
-  await db.selectFrom('users').select('id').where('id', '=', user_id).forUpdate().execute()
+  await lockAccount(db, user_id)
   const [now, reopenings] = [school.now(), await reopeningsOf(db, sitting)]
   if (offerIn(reopenings, now) === null || !(await isLatest(db, sitting)))
     throw new HttpError(409, 'This sitting is not open any more. Ask your instructor to reopen it.')

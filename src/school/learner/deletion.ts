@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import type { DeletedAccount, KeptRecords } from '../../contract/school.ts'
+import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
@@ -64,7 +65,7 @@ async function erase(school: School, db: Db, user: string): Promise<void> {
 async function deleteAccount(school: School, db: Db, user: string): Promise<void> {
   await refuseLastOwner(db, user)
   // Nothing can be handed in from here on.
-  await db.selectFrom('users').select('id').where('id', '=', user).forUpdate().execute()
+  await lockAccount(db, user)
   // [SC108] What they have published is the class's.
   await db.deleteFrom('lesson_editions').where('author_id', '=', user).where('number', 'is', null).execute()
   const keeping = (await classesKeeping(db, user)).map(({ id }) => id)

@@ -1,4 +1,5 @@
 import type { Role } from '../../contract/school.ts'
+import { unenrol } from '../classes/learners.ts'
 import { lockClass } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
@@ -59,8 +60,7 @@ async function setRole(
 
 /** Their work and grades stay. `db` is a transaction, and the caller has to call `learnersChanged`. */
 export async function removeMember(school: School, db: Db, class_id: string, user_id: string): Promise<void> {
-  for (const table of ['check_runs', 'step_times', 'members'] as const)
-    await db.deleteFrom(table).where('class_id', '=', class_id).where('user_id', '=', user_id).execute()
+  await unenrol(db, class_id, user_id)
   await dropPlace(db, class_id, user_id)
   const text = 'Removed from the class: the platform no longer has them as a learner or as staff.'
   await recordEvents(db, school.now(), [{ class_id, user_id, kind: 'member', text }])

@@ -1,4 +1,5 @@
 import type { Files } from '../../contract/files.ts'
+import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { HttpError } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
@@ -26,7 +27,7 @@ export async function submit(
   { files, at, fingerprint = fingerprintOf(files), ...work }: Work,
 ): Promise<void> {
   // One learner's requests take turns here, so that none of them can slip past the limit.
-  await db.selectFrom('users').select('id').where('id', '=', work.user_id).forUpdate().execute()
+  await lockAccount(db, work.user_id)
   const known = await db
     .selectFrom('submissions')
     .select(['user_id', 'class_id'])

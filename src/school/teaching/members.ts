@@ -5,7 +5,7 @@ import { newRecoveryCodes } from '../accounts/recovery-codes.ts'
 import type { Db } from '../database/tables.ts'
 import { idIn, notFound, HttpError, route, type Caller } from '../http/route.ts'
 import { learnerIn } from './lookup.ts'
-import { membersOf } from '../classes/learners.ts'
+import { membersOf, unenrol } from '../classes/learners.ts'
 import { notJoined } from '../classes/roster.ts'
 import { settingsOf } from '../classes/settings.ts'
 import { learnersChanged } from '../grades/changes.ts'
@@ -41,14 +41,10 @@ export const MEMBER_ROUTES = [
     handle: ({ school, inClass, caller, params }) =>
       school.db.transaction().execute(async (db) => {
         const user = idIn(params['user'], 'member')
-        const from = (table: 'members' | 'check_runs' | 'step_times') =>
-          db.deleteFrom(table).where('class_id', '=', inClass.id).where('user_id', '=', user)
-        const removed = await from('members').returning('role').executeTakeFirst()
-        if (removed === undefined) throw notFound('member')
-        if (removed.role === 'instructor' && !caller.isOwner)
+        const role = await unenrol(db, inClass.id, user)
+        if (role === undefined) throw notFound('member')
+        if (role === 'instructor' && !caller.isOwner)
           throw new HttpError(403, 'Only the school’s owner can remove an instructor.')
-        await from('check_runs').execute()
-        await from('step_times').execute()
         const event = { class_id: inClass.id, user_id: user, author_id: caller.id, text: 'Removed from the class.' }
         await recordEvents(db, school.now(), [{ ...event, kind: 'member' }])
         await learnersChanged(school, db, inClass.id)
