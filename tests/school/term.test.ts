@@ -100,7 +100,7 @@ async function compareLearnersView(term: Term, student: Student): Promise<number
 }
 
 it.each(Array.from({ length: TERMS }, (_, i) => FIRST + i))(
-  '[SC4] [SC5] [SC6] [SC7] [SC8] [SC9] [SC17] [SC25] [SC26] [SC27] [SC45] [SC60] term %i agrees with the model after every event',
+  '[SC4] [SC5] [SC6] [SC7] [SC8] [SC9] [SC17] [SC25] [SC26] [SC27] [SC38] [SC39] [SC45] [SC60] term %i agrees with the model after every event',
   { timeout: 600_000 },
   async (seed) => {
     const grade = vi

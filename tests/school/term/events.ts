@@ -3,6 +3,7 @@ import { expect } from 'vitest'
 import type { Regrade } from '../../../src/contract/school-teach.ts'
 import { NO_REPORT } from '../../../src/contract/sitting.ts'
 import { SECOND } from '../../../src/lib/time.ts'
+import type { Person } from '../fixture.ts'
 import { QUALITY } from './course.ts'
 import {
   attemptsOf,
@@ -13,6 +14,7 @@ import {
   isExam,
   isOpen,
   maximumOf,
+  MINUTE,
   resultOf,
   type HandIn,
   type Lesson,
@@ -102,19 +104,40 @@ const graderWorks: Event = async (term) => {
         if (one.result === 'waiting') one.result = lesson.isServed ? resultOf(lesson, one.quality) : 'no grade'
 }
 
+async function finishSitting(term: Term, who: Person, address: string, quality: number): Promise<void> {
+  await term.json(who, 'PUT', `${address}/device`, { device: 'own' })
+  if (term.dice.chance(0.2)) await term.start()
+  const news = { device: 'own', from: 0, commands: [], now: quality * SECOND, goal: 0, paused: 0, report: NO_REPORT }
+  await term.json(who, 'POST', `${address}/news`, { ...news, isHandedIn: true })
+}
+
 const sitExam: Event = async (term) => {
   await graderWorks(term)
   const [student, exam, quality] = [term.dice.one(term.students), term.lessons.at(-1)!, term.dice.one(QUALITIES)]
   const [who, sittings] = [await term.launch(student), (student.work[exam.key] ??= [])]
   const response = await term.send(who, 'POST', `${term.path}/sittings`, { lesson: exam.id })
-  expect(response.status).toBe(isOpen(exam, term.time) && sittings.length < attemptsOf(student, exam) ? 200 : 409)
+  const used = new Set(sittings.map(({ files }) => files)).size
+  expect(response.status).toBe(isOpen(exam, term.time) && used < attemptsOf(student, exam) ? 200 : 409)
   if (!response.ok) return
   const address = `${term.path}/sittings/${((await response.json()) as { id: string }).id}`
-  await term.json(who, 'PUT', `${address}/device`, { device: 'own' })
-  if (term.dice.chance(0.2)) await term.start()
-  const news = { device: 'own', from: 0, commands: [], now: quality * SECOND, goal: 0, paused: 0, report: NO_REPORT }
-  await term.json(who, 'POST', `${address}/news`, { ...news, isHandedIn: true })
-  sittings.push({ at: term.time, files: address, quality, result: 'waiting', isFree: false })
+  // The candidate uses all of their extra time, which makes no sitting late.
+  const at = term.time + term.dice.one([0, 5]) * MINUTE
+  term.time = at + (student.decided[exam.key]?.extraMinutes ?? 0) * MINUTE
+  await finishSitting(term, who, address, quality)
+  sittings.push({ at, files: address, quality, result: 'waiting', isFree: false })
+}
+
+const reopenSitting: Event = async (term) => {
+  await graderWorks(term)
+  const student = term.dice.one(term.students)
+  const sittings = student.work['exam'] ?? []
+  const last = sittings.at(-1)
+  if (last === undefined) return
+  const [who, address, quality] = [await term.launch(student), last.files, Math.min(last.quality + 1, 3)]
+  await term.json(term.owner, 'POST', `${address}/reopenings`, { minutes: 5, reason: 'A power cut.' })
+  await term.json(who, 'POST', `${address}/continuation`)
+  await finishSitting(term, who, address, quality)
+  sittings.push({ ...last, at: term.time, quality, result: 'waiting' })
 }
 
 /** A lesson that has left the course without a trace is not in the gradebook. */
@@ -138,6 +161,7 @@ const decide: Event = async (term) => {
     late: one([null, null, null, true, false]),
     excused: chance(0.1),
     extraAttempts: one([0, 0, 1, 2]),
+    extraMinutes: isExam(lesson) ? one([0, 45, 120]) : 0,
   }
   const address = `${term.path}/members/${student.id}/lessons/${lesson.id}`
   await term.json(term.owner, 'PUT', address, { ...decided, comment: String(term.time) })
@@ -214,6 +238,7 @@ const WEIGHTS: [Event, number][] = [
   [sitExam, 3],
   [changeCourse, 3],
   [regrade, 3],
+  [reopenSitting, 2],
   [graderWorks, 1],
   [deleteAccount, 1],
   [holdCertificate, 1],

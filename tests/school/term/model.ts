@@ -1,6 +1,7 @@
 /** A term as the manual describes it. It shares no code with the school. */
 
-export const HOUR = 3_600_000
+export const MINUTE = 60_000
+export const HOUR = 60 * MINUTE
 export const DAY = 24 * HOUR
 
 /** Berlin's clocks go forward in the middle of this term. */
@@ -23,6 +24,7 @@ interface Decided {
   late: boolean | null
   excused: boolean
   extraAttempts: number
+  extraMinutes: number
 }
 
 export interface Lesson {
