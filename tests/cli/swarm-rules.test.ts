@@ -127,10 +127,36 @@ it('[E30] [E40] [E41] [E42] swarm finds a bug without any set-up, and saves it a
   // Another seed has other ids and tokens.
   const test = () => faultline(dir, 'test', 'app', '--seeds', '7')
   expect(await test()).toMatchObject({ code: 1, stdout: expect.stringContaining('404 {"detail"') })
-  fs.writeFileSync(path.join(dir, 'app/api/main.py'), main(true).replace('store.get', 'store.gte'))
-  expect(await test()).toMatchObject({ code: 1, stdout: expect.stringContaining('it fails even without a fault') })
   fs.writeFileSync(path.join(dir, 'app/api/main.py'), main(true))
   expect(await test()).toMatchObject({ code: 0 })
+}, 300_000)
+
+const CUPS = `import time
+
+from fastapi import FastAPI
+
+app = FastAPI()
+
+
+@app.post("/cups")
+async def add():
+    time.sleep(0.2)
+`
+
+it('[E41] the saved check of a write does not pass because an edit has broken that write', async () => {
+  const { dir, remove } = folder({
+    'compose.yaml': 'services: {api: {build: ., command: uvicorn main:app --host 0.0.0.0, expose: [8000]}}',
+    'main.py': CUPS,
+  })
+  onTestFinished(remove)
+  await faultline(dir, 'swarm', '.', '--out', 'checks', '--time', '10m')
+  const testWith = (code: string) => {
+    fs.writeFileSync(path.join(dir, 'main.py'), code)
+    return faultline(dir, 'test', '.')
+  }
+  const edited = CUPS.replace('time.sleep', 'await asyncio.sleep')
+  expect(await testWith(edited)).toMatchObject({ code: 1, stdout: expect.stringContaining('even without a fault: ') })
+  expect(await testWith(`import asyncio\n${edited}`)).toMatchObject({ code: 0 })
 }, 300_000)
 
 const TINS = `from fastapi import FastAPI, HTTPException
