@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
+import type { Route } from '@playwright/test'
 import { readFiles } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import type { SignedIn, Submission } from '../../src/contract/school.ts'
@@ -163,6 +164,11 @@ test('[SC22] [SC23] [SC24] [SC25] an instructor finds who is stuck, replays the 
 
   await button(owner, /of 12, late$/).click()
   await expect(dialog()).toContainText(/The submission that counts was handed in on .* days late/)
+  const tooEarly = dialog().getByText('earlier than the learner’s present deadline')
+  await owner.getByLabel('Extension until').fill('2001-01-01T12:00')
+  await expect(tooEarly).toBeVisible()
+  await owner.getByLabel('Extension until').clear()
+  await expect(tooEarly).toBeHidden()
   await owner.getByLabel('Points by hand').fill('7')
   await review(owner, 'learner')
   await button(owner, 'Save').click()
@@ -444,12 +450,13 @@ def ${name}(orders: list[dict], limit: int = 3) -> str:
     return ", ".join(lines) if lines else "nothing"
 `
 
-test('[SC6] [SC7] [SC62] a corrected check is regraded, and similar work is compared', async () => {
+test('[SC6] [SC7] [SC62] a corrected check is regraded, and similar work is compared', async ({ browser }) => {
   const { id, link } = await newClass('Winter')
-  for (const name of ['First', 'Second']) {
-    const { send } = await enrolled(link, `${name} Learner`)
-    await handIn(send, id, ['start', 'solution'], ERRORS, ownCode(`summary_of_${name.toLowerCase()}`))
-  }
+  const learner = await newDevice(browser)
+  await join(learner, link, 'First Learner')
+  const senders = { first: sendAs(learner), second: (await enrolled(link, 'Second Learner')).send }
+  for (const [name, send] of Object.entries(senders))
+    await handIn(send, id, ['start', 'solution'], ERRORS, ownCode(`summary_of_${name}`))
   await tab('Overview')
   await expect(attention('The withheld checks of “Validation and errors” may be wrong')).toBeVisible()
   await school.restart({ [HEALTH_CHECK]: withheldCheck('The service is healthy', '/health', 200) })
@@ -465,6 +472,9 @@ test('[SC6] [SC7] [SC62] a corrected check is regraded, and similar work is comp
   await owner.getByLabel('Reason').fill('The check expected 204.')
   await button(owner, 'Apply the regrade').click()
   await expect(region('Regrade')).toContainText('It changed 2 grades')
+  await learner.goto(`${school.origin}/#/school/grades/${id}`)
+  await expect(learner.getByText('A regrade changed the grade from 19 of 20 to 20 of 20.')).toBeVisible()
+  await review(learner, 'regraded')
 
   await button(owner, 'Compare the submissions').click()
   await button(owner, /^Read both/).click(SLOW)
@@ -497,4 +507,18 @@ test('[SC27] the course’s certificate is released from the overview', async ()
   await expect(attention('certificate is held back')).toBeHidden()
   await tab('Settings')
   await expect(owner.getByLabel('Hold back the course’s certificate')).not.toBeChecked()
+})
+
+test('[SC23] a page that refreshes itself shows a response that arrives after its next request', async () => {
+  await newClass('Busy')
+  await owner.goto(`${school.origin}/#/school`)
+  const held: Route[] = []
+  await owner.route('**/api/classes/*/overview', (route) => void held.push(route))
+  await owner.getByRole('link', { name: 'Busy' }).click()
+  await expect.poll(() => held.length).toBeGreaterThan(0)
+  await owner.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+  await expect.poll(() => held.length).toBeGreaterThan(1)
+  await held[0]!.continue()
+  await expect(owner.getByRole('tab', { name: 'Grades' })).toBeVisible()
+  await owner.unrouteAll()
 })

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useCallback, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand/react'
 import type { Account } from '../../../contract/school.ts'
 import { messageOf } from '../../../lib/error-message.ts'
@@ -41,15 +41,19 @@ export function useAction(): Action {
 export function useLoaded<T>(load: () => Promise<T>): { data: T | undefined; problem: string; reload(): void } {
   const [state, setState] = useState<{ data: T | undefined; problem: string }>({ data: undefined, problem: '' })
   const [round, setRound] = useState(0)
+  const shown = useRef({ load, round })
   useEffect(() => {
-    let isWanted = true
-    load().then(
-      (data) => isWanted && setState({ data, problem: '' }),
-      (error: unknown) => isWanted && setState(({ data }) => ({ data, problem: messageOf(error) })),
-    )
-    return () => {
-      isWanted = false
+    if (shown.current.load !== load) shown.current = { load, round }
+    // A busy school may respond only after the next reload has begun, every time. So only a later response outdates one.
+    const show: typeof setState = (next) => {
+      if (shown.current.load !== load || shown.current.round > round) return
+      shown.current.round = round
+      setState(next)
     }
+    load().then(
+      (data) => show({ data, problem: '' }),
+      (error: unknown) => show(({ data }) => ({ data, problem: messageOf(error) })),
+    )
   }, [load, round])
   return { ...state, reload: useCallback(() => setRound((before) => before + 1), []) }
 }

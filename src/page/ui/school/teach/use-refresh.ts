@@ -4,7 +4,7 @@ export const REFRESH_MS = 10_000
 
 /**
  * Reloads something while the page is visible; `after` is in ms, or null for never. The wait begins anew with every
- * render, which each response causes. So requests to a slow school do not pile up.
+ * render, which each response causes.
  */
 export function useRefresh(loaded: { reload(): void }, after: number | null): void {
   useEffect(() => {
