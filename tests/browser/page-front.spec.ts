@@ -76,15 +76,23 @@ test('[U45] the core path hides further study, and is remembered', async ({ page
 })
 
 test('[U45] [D26] a lesson counts along the chosen path, and says how to test out', async ({ page }) => {
+  await page.clock.install()
   await page.goto('./')
   await page.getByRole('region', { name: 'The core path' }).getByRole('checkbox').check()
   const part = page.getByRole('region', { name: /REST APIs with FastAPI/ })
   await part.getByRole('link', { name: 'Test out' }).click()
-  await expect(page.getByRole('alert').filter({ hasText: 'To test out of “REST APIs with FastAPI”' })).toBeVisible()
+  const notice = page.getByRole('alert').filter({ hasText: 'To test out of “REST APIs with FastAPI”' })
+  await expect(notice).toBeVisible()
+  await page.clock.fastForward(10_000)
+  await expect(notice).toBeVisible()
   const { lessons, further } = readCourse(ROOT)
   // The first is the optional primer.
   const count = lessons.filter(({ id }) => id.startsWith('01-') && !further.has(id)).length - 1
   await expect(page.getByText(`Lesson ${count} of ${count}`)).toBeVisible()
+  await page.goto('./#/lesson/01-rest-apis/01-first-endpoint')
+  await expect(page.getByText(`Lesson 1 of ${count}`)).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeVisible()
+  await expect(notice).toHaveCount(0)
 })
 
 test('a phone has the daily review in the one row of its navigation', async ({ page }) => {

@@ -1,5 +1,6 @@
 import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
+import type { LessonCard } from '../../stores/contract.ts'
 import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
 import { coreOf, testedOutOf } from './next-lesson.ts'
 
@@ -11,19 +12,25 @@ export function TestOut({ part, className }: { part: string; className?: string 
   const skipped = testedOutOf(cards, byLesson).length
   if (skipped > 0) return <p className={className}>Tested out: you can skip {countText(skipped, 'lesson')}.</p>
   if (test === undefined || coreOf(cards).every((card) => card === test || isComplete(byLesson[card.id]))) return null
-  // Toasts come with the lesson's code, which the first page does without. The lesson reports it if that cannot be loaded.
-  const explain = () =>
-    void import('../design/Toast.tsx').then(
-      ({ tell }) => tell(`To test out of “${test.part.title}”, pass all the checks of this lesson.`),
-      () => {},
-    )
   return (
     <p className={className}>
       Know this already?{' '}
-      <Link href={`/lesson/${test.id}`} onClick={explain}>
+      <Link href={`/lesson/${test.id}`} onClick={() => void explain(test)}>
         Test out
       </Link>{' '}
       in about {test.minutes} min, and skip the other core lessons.
     </p>
   )
+}
+
+/** The notice stays until the lesson is left, because a timed one can be over before a slow connection has loaded that. */
+async function explain({ id, part }: LessonCard): Promise<void> {
+  // Toasts come with the lesson's code, which the first page does without. The lesson reports it if that cannot be loaded.
+  const toasts = await import('../design/Toast.tsx').catch(() => null)
+  const close = toasts?.toastUntil(`To test out of “${part.title}”, pass all the checks of this lesson.`)
+  while (location.hash.includes(`/lesson/${id}`))
+    await new Promise((resolve) => {
+      addEventListener('hashchange', resolve, { once: true })
+    })
+  close?.()
 }

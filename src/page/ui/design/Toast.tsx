@@ -73,7 +73,7 @@ export function closeActionToasts(): void {
   for (const { key, action } of messages.getState()) if (action) close(key)
 }
 
-/** Shows what the page is waiting for, until the returned function is called. */
+/** Shows a message until it is dismissed or the returned function is called. */
 export const toastUntil = (text: string): (() => void) => add({ text }, null)
 
 /** Renders the toasts; use it once per page. They stay while the pointer or the focus is on them. */
