@@ -287,7 +287,7 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
   }
   // Replaces the interpreter's own file with the shared one.
   shareArchive(module, STDLIB_ZIP, () => image.stdlib, sizeOf(image, 'stdlib.zip'))
-  if (image.rest) awaitRest(instance, image.rest)
+  if (image.rest) awaitRest(instance, image)
   heap.bound(module)
   connectStreams(instance)
   connectTicks(instance, options.onWork)
@@ -295,18 +295,19 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
 }
 
 /** Until the missing files have arrived, reading them fails. */
-function awaitRest(instance: Instance, rest: Promise<void>): void {
+function awaitRest(instance: Instance, image: { rest: Promise<void> | null }): void {
   const { FS } = instance.module
   const EIO = 29
   const nodes = [SITE_ZIP, STDLIB_ZIP].map((path) => FS.lookupPath(path).node)
   const operations = nodes[0]!.stream_ops
   const { read } = operations
   operations.read = (stream, ...args) => {
-    if (!nodes.includes(stream.node)) return read(stream, ...args)
+    // A process that has waited for the files may start here before the callback below has run.
+    if (image.rest === null || !nodes.includes(stream.node)) return read(stream, ...args)
     instance.missed = true
     throw new FS.ErrnoError(EIO)
   }
-  void rest.then(() => {
+  void image.rest?.then(() => {
     operations.read = read
   })
 }
