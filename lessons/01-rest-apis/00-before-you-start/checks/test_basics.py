@@ -74,10 +74,22 @@ def test_stock(lab, draw):
 
 @pytest.mark.points(1)
 @pytest.mark.hint("Select `name, price` from `items`, keep the rows with `price <= 20`, and order them by `price`.")
-def test_gifts(lab):
+def test_gifts(lab, draw):
     """The gifts are the items up to 20 euros, cheapest first"""
     gifts = [{"name": "strainer", "price": 6}, {"name": "cup", "price": 12}, {"name": "tray", "price": 20}]
     expect(lab, "/gifts", {"gifts": gifts})
+    new = {"name": draw.word(), "price": draw.integer(7, 19)}
+    for name, price in (new.values(), ("cup", 21)):
+        response = lab.put(f"{SHOP}/items/{name}", json={"price": price})
+        # A draft may still have an earlier main.py, without this endpoint. Grading uses the current one.
+        if response.status == 404:
+            return
+        assert response.ok, f"PUT /items/{name} got {response.summary}, expected 204. Undo your changes to main.py"
+    lab.hint(
+        f"The shop has added a {new['name']} for {new['price']} euros, and a cup now costs 21. Items and prices "
+        "change, so let the query select and order them by `price`."
+    )
+    expect(lab, "/gifts", {"gifts": [gifts[0], new, gifts[2]]})
 
 
 @pytest.mark.points(1)

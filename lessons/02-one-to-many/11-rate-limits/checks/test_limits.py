@@ -182,6 +182,22 @@ def test_keys(lab):
     assert not any(KEYS["hotel"] in name for name in names), f"Redis had the keys {names}, expected no API key in them"
 
 
+# Ends a step. It earns no points, because test_without_redis covers it.
+@pytest.mark.points(0)
+def test_fails_open(lab):
+    """Without Redis, products are still served, with a warning in the log"""
+    when = "Redis was failing"
+    for failure in lab.every_failure("orders", to="redis", ways=["refused", "silent"]):
+        before = mentions(lab)
+        lab.hint("For products, catch `RedisError` and carry on. Give the client timeouts of 0.2 s, and do not retry.")
+        with failure:
+            response = expect(lab, "tearoom", TEAPOT, 200, when if failure.way else "Redis was healthy")
+        if failure.way:
+            assert response.elapsed <= 1, f"{when}, and GET {TEAPOT} took {response.elapsed:.1f} s, expected at most 1 s"
+            lab.hint("Do not hide the failure. Log a line that mentions Redis, for every request.")
+            assert mentions(lab) > before, f"{when}, and orders logged nothing about it, expected a warning"
+
+
 @pytest.mark.points(3)
 @pytest.mark.hint(COUNT)
 def test_without_redis(lab):

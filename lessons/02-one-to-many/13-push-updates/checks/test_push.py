@@ -87,6 +87,17 @@ def test_resume(lab, draw):
     )
 
 
+# Ends a step. It earns no points, because later checks cover it.
+@pytest.mark.points(0)
+def test_hub(lab):
+    """An update is accepted even if nobody follows its order"""
+    lab.hint('`GET /subscribers` returns `{"streams": streams.counts()}`.')
+    expect_counts(lab, "streams", {}, "nobody had followed an order")
+    lab.hint("`POST /updates` takes an `Update`, and returns 204 even if the order has no subscribers.")
+    response = lab.post(f"{TRACKING}/updates", json=history(lab, "o-2")[-1])
+    assert response.status == 204, f"nobody follows o-2, and POST /updates got {described(response)}, expected 204"
+
+
 @pytest.mark.points(3)
 @pytest.mark.hint(LIVE)
 def test_live(lab):

@@ -172,6 +172,14 @@ def test_next_year(lab, draw):
     lab.hint(f"{SEVERAL} {PIECE}")
     when = f"then an order for two {twice}s and a {once}, and another for a {once}, arrived only as `{PLACED}`"
     expect_sold(lab, expected + Counter({twice: 2, once: 2}), f"sales had counted {counted(expected)}; {when}")
+    # In test_both_versions, orders with these IDs come in both versions.
+    before = sold(lab)
+    old, new = (f"o-{number}" for number in draw.sample(range(201, 209), 2))
+    publish(lab, PLACED, {"order": old, "item": "kettle"})
+    publish(lab, V2, {"order": new, "items": ["teapot"]})
+    lab.hint("An order's ID does not say which versions it comes in. Remember the orders that you have counted.")
+    when = f"then {old} sold a kettle only as `{PLACED}`, and {new} a teapot only as `{V2}`"
+    expect_sold(lab, before + Counter(kettle=1, teapot=1), f"sales had counted {counted(before)}; {when}")
 
 
 def baskets(draw):

@@ -1,5 +1,7 @@
 """Milestone 3: an event for each paid order, and one email for each event."""
 
+from itertools import pairwise
+
 import pytest
 from audience import add_concert, add_drawn_concert, buy, crash_all, draw_customer, expect_fields, start_again
 from money import DECLINED, PAY, expect_status
@@ -10,6 +12,7 @@ from tickets import (
 ONLY_PAID = "Publish an order only once it is stored as `paid`, and then note that it has been published."
 SELL = "Do not wait for Kafka or the mail provider while you handle an order. Leave that to a background task."
 RELAY = "Whatever publishes has to outlast an outage: catch Kafka's errors, keep the event, and retry."
+CAP = "The pause between your attempts to publish keeps growing. Cap it well below 60 s."
 OUTBOX = (
     "The crash erased the event. Store it in the transaction that makes the order paid, and mark it as published "
     "only after Kafka has confirmed it."
@@ -32,6 +35,28 @@ def warm_up(lab):
     lab.hint(CONSUME)
     expect_tickets(lab, name, "an order was paid", PROMPTLY)
     return name
+
+
+def outlast_backoff(lab, publisher, since):
+    """Waits for as long as the pauses between a publisher's attempts grow, and returns the last one.
+
+    That finds a backoff without a cap, and spares all other solutions a long outage, which is slow to simulate.
+    """
+
+    def pauses():
+        times = [event.t for event in lab.events("net.connect", from_=publisher, to="kafka", since=since)]
+        # Within an attempt, aiokafka reconnects every 0.1 s.
+        return [0, *(later - earlier for earlier, later in pairwise(times) if later - earlier > 0.4)]
+
+    seen = pauses()
+    while 1.2 * max(seen[:-1], default=0) < seen[-1] <= CATCH_UP:
+        if not lab.wait(lambda: len(pauses()) > len(seen), within=3 * CATCH_UP, every=2):
+            break
+        seen = pauses()
+    if seen[-1] > CATCH_UP:
+        # The attempt that has just begun must fail too.
+        lab.sleep(45)
+    return seen[-1]
 
 
 @pytest.mark.points(2)
@@ -96,14 +121,18 @@ def test_sends_tickets(lab, draw):
 def test_kafka_outage(lab):
     """Sales go on while Kafka is down, and the tickets follow"""
     warm_up(lab)
+    # A real broker does not say who has published.
+    publisher = getattr(lab.messages("kafka", TOPIC)[0], "from_", None)
     lab.hint(SELL)
     with lab.fault("down", to="kafka"):
         name = paid_order(lab, "Kafka was down, and a customer ordered")
+        paid = lab.now
         # Longer than aiokafka retries by itself.
         lab.sleep(45)
-    story = "an order was paid during an outage of Kafka, which ended 45 s later"
+        pause = outlast_backoff(lab, publisher, paid) if publisher else 0
     ended = lab.now
-    lab.hint(RELAY)
+    story = f"an order was paid during an outage of Kafka, which ended {ended - paid:.0f} s later"
+    lab.hint(CAP if pause > CATCH_UP else RELAY)
     expect_event(lab, name, story, CATCH_UP)
     lab.hint("The consumer has to outlast an outage, too. A commit can raise a KafkaError.")
     expect_tickets(lab, name, story, max(0, ended + CATCH_UP - lab.now))

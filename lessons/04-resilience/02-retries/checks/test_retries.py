@@ -94,6 +94,15 @@ def test_charges_once(lab, draw):
     used = len(set(keys_sent(lab, since)))
     lab.hint("A 500 does not prove that nothing was charged. Keep the same key for every attempt.")
     assert used == 1, f"payments returned 500 once, and the attempts at that payment used {used} keys, expected 1"
+    earlier = keys_sent(lab, 0)
+    restart_orders(lab)
+    since = lab.now
+    lab.post(f"{ORDERS}/o-1/payment")
+    lab.hint("A counter starts again after a restart, but payments remembers its keys. Create each key with uuid4.")
+    for key in keys_sent(lab, since):
+        assert key not in earlier, (
+            f"orders restarted, and then sent a new payment with the key {key} of an earlier one, expected a new key"
+        )
 
 
 @pytest.mark.points(2)

@@ -82,7 +82,7 @@ def test_ten_at_once(lab):
         "There are now more slots than at the start. Call `release` exactly once for each call, and only after "
         "`acquire` has succeeded."
     )
-    for failure in lab.every_failure("orders", ways=["refused", "silent", 404, 500, "garbage"]):
+    for failure in lab.every_failure("orders", ways=["refused", "silent", 404, 500, "empty"]):
         with failure:
             lab.get(NEEDS.get(failure.to, ORDER))
     for service in NEEDS:
@@ -164,13 +164,13 @@ def test_gives_places_back(lab):
             f"{response.elapsed:.1f} s, expected the call to end after 2 s"
         )
     lab.hint(LEAK + " Catch both TimeoutError and `httpx2.HTTPError`, as the starter does.")
-    ways = ["refused", "reset", "silent", 404, 500, "garbage"]
+    ways = ["refused", "reset", "silent", 404, 500, "garbage", "empty"]
     for failure in lab.every_failure("orders", to=list(NEEDS), ways=ways):
         url = NEEDS.get(failure.to, ORDER)
         with failure:
             response = lab.get(url)
-        # A body that is not JSON raises an exception that `ask` does not handle. It must only release the slot.
-        if failure.way not in (None, "garbage"):
+        # An unusable body may raise an exception that `ask` does not handle. It must only release the slot.
+        if failure.way not in (None, "garbage", "empty"):
             assert is_failure(response, url), (
                 f"GET {path_of(url)} got {response.summary}, expected {failure_of(url)}"
             )

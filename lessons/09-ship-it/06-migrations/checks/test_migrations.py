@@ -47,8 +47,21 @@ def test_both_versions(lab, draw):
     release = Release(lab, draw)
     release.expand()
     release.roll_out("v2", BRIDGE)
-    release.expect_new_column_filled()
+    release.expect_new_column_filled("after v2 had accepted it", [max(release.orders)])
     release.roll_back("v1", "Version 1 reads only `name`, so v2 must write both columns.")
+
+
+# Ends a step. It earns no points, because test_release covers it.
+@pytest.mark.points(0)
+@pytest.mark.hint(BACKFILL)
+def test_backfill(lab):
+    """The second Job fills the new column in the older rows"""
+    release = Release(lab)
+    release.expand()
+    release.roll_out("v2", BRIDGE)
+    release.backfill()
+    lab.hint(BACKFILL)
+    release.expect_new_column_filled("after Job 0003", release.orders)
 
 
 @pytest.mark.points(5)
@@ -164,15 +177,16 @@ class Release:
                 f"{when}, GET /orders showed order {number} as {json.dumps(listed.get(number))}, expected {json.dumps(expected)}"
             )
 
-    def expect_new_column_filled(self):
+    def expect_new_column_filled(self, when, numbers):
         response = self.lab.get(f"{REPORTS}/rows")
         assert response.ok, f"GET /rows got {response.summary}, expected 200. Undo your changes to reports"
-        order = self.orders[max(self.orders)]
-        stored = next(row["customer"] for row in response.json() if row["id"] == order["id"])
-        assert stored == order["customer"], (
-            f"v2 accepted order {order['id']}, and its column `customer` was "
-            f"{'NULL' if stored is None else json.dumps(stored)}, expected {json.dumps(order['customer'])}"
-        )
+        customers = {row["id"]: row["customer"] for row in response.json()}
+        for number in numbers:
+            stored, expected = customers.get(number), self.orders[number]["customer"]
+            assert stored == expected, (
+                f"{when}, the column `customer` of order {number} was "
+                f"{'NULL' if stored is None else json.dumps(stored)}, expected {json.dumps(expected)}"
+            )
 
     def columns(self):
         response = self.lab.get(f"{REPORTS}/columns")

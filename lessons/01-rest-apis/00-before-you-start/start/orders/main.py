@@ -36,6 +36,10 @@ async def connect() -> AsyncIterator[sqlite3.Connection]:
 Database = Annotated[sqlite3.Connection, Depends(connect)]
 
 
+class Item(BaseModel):
+    price: int = Field(ge=1, le=1000)
+
+
 class NewOrder(BaseModel):
     customer: str
     item: str
@@ -68,6 +72,12 @@ async def show_stock(item: str) -> dict:
 @app.get("/warehouse")
 async def show_warehouse(item: str, quantity: int) -> dict:
     return {"warehouse": await stock.find_warehouse(item, quantity)}
+
+
+@app.put("/items/{name}", status_code=204)
+async def set_price(name: str, item: Item, db: Database) -> None:
+    db.execute("REPLACE INTO items VALUES (?, ?)", [name, item.price])
+    db.commit()
 
 
 @app.get("/gifts")

@@ -1,3 +1,3 @@
 # Waits 5 s for a silent Redis.
-fails: [test_without_redis]
+fails: [test_fails_open, test_without_redis]
 hint: "timeouts of 0.2 s"

@@ -1,3 +1,3 @@
 # Leaves the products without a limit.
-fails: [test_quota, test_headers, test_without_redis]
+fails: [test_quota, test_headers, test_fails_open, test_without_redis]
 hint: "for both endpoints"

@@ -3,7 +3,7 @@
 import asyncio
 import os
 import random
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from uuid import uuid4
 
 import httpx2
@@ -48,7 +48,8 @@ async def show_order(order_id: str) -> dict:
     response = await ask("GET", f"/payments/{order_id}")
     payment = None
     if response is not None and response.is_success:
-        payment = response.json()["status"]
+        with suppress(ValueError):  # The body may not be JSON.
+            payment = response.json()["status"]
     return {
         **order,
         "payment": payment or "unknown",
@@ -74,7 +75,10 @@ async def pay(order_id: str) -> dict:
     if not response.is_success:
         # Any other 4xx is about our request to payments, not the caller's.
         raise HTTPException(502, "the payment could not be made")
-    return {"id": order_id, "charge": response.json()["id"]}
+    try:
+        return {"id": order_id, "charge": response.json()["id"]}
+    except ValueError:
+        raise HTTPException(502, "the payment's outcome is unknown") from None
 
 
 def find(order_id: str) -> dict:

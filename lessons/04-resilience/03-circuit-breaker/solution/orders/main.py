@@ -71,7 +71,10 @@ async def pay(order_id: str) -> dict:
     if not response.is_success:
         # Any other 4xx is about our request to payments, not the caller's.
         raise HTTPException(502, "the payment could not be made")
-    return {"id": order_id, "charge": response.json()["id"]}
+    try:
+        return {"id": order_id, "charge": response.json()["id"]}
+    except ValueError:
+        raise HTTPException(502, "the payment's outcome is unknown") from None
 
 
 def find(order_id: str) -> dict:
@@ -84,4 +87,7 @@ def status_in(response: httpx2.Response | None) -> str:
     """Return the status from a response, or "unknown" if there is none."""
     if response is None or not response.is_success:
         return "unknown"
-    return response.json()["status"]
+    try:
+        return response.json()["status"]
+    except ValueError:  # The body is not JSON.
+        return "unknown"

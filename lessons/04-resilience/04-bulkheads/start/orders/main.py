@@ -69,5 +69,5 @@ async def ask(service: str, path: str) -> str | None:
             response = await app.state.client.get(service + path)
             response.raise_for_status()
             return response.json()["status"]
-    except (TimeoutError, httpx2.HTTPError):
+    except (TimeoutError, httpx2.HTTPError, ValueError):
         return None

@@ -56,5 +56,5 @@ async def payment_of(order_id: str) -> str | None:
             response = await app.state.payments.get(f"/payments/{order_id}")
             response.raise_for_status()
             return response.json()["status"]
-    except (TimeoutError, httpx2.HTTPError):
+    except (TimeoutError, httpx2.HTTPError, ValueError):
         return None

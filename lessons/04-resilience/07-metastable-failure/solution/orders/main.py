@@ -86,6 +86,6 @@ async def ask(path: str) -> str | None:
                     return None  # A retry would get the same response.
                 response.raise_for_status()
                 return response.json()["status"]
-        except (TimeoutError, httpx2.HTTPError):
+        except (TimeoutError, httpx2.HTTPError, ValueError):
             continue
     return None

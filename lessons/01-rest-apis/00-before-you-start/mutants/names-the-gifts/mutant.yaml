@@ -1,0 +1,3 @@
+# Selects today's gifts by name.
+fails: [test_gifts]
+hint: "Items and prices change"
