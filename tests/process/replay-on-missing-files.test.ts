@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { createProcessFactory } from '../../src/process/factory.ts'
+import { STDLIB_ZIP, type SandboxImage } from '../../src/process/image.ts'
 import { openPool } from '../../src/process/open-pool.ts'
 import { installPlatform } from '../../src/process/virtual-clocks.ts'
 import type { Machine } from '../../src/process/machine.ts'
@@ -68,17 +69,10 @@ it.each([
   '[P5] a lab that starts before the files are here that %s is the lab that it is later',
   async (_, files) => {
     const image = await readImage(folder)
-    const { stdlib, site } = image
     const whole = await openPool(image, { base: `${folder}/`, onColdBoot() {} })
     const expected = await run(whole.pool, files)
 
-    let arrive!: () => void
-    Object.assign(image, { stdlib: new Uint8Array(), site: new Uint8Array() })
-    image.rest = new Promise<void>((resolve) => {
-      arrive = resolve
-    }).then(() => {
-      Object.assign(image, { stdlib, site, rest: null })
-    })
+    const arrive = withhold(image)
     const { pool, fit } = await openPool(image, { base: `${folder}/`, onColdBoot() {}, hurried: async () => true })
     expect(fit).toBe('fits')
     const found = await run(pool, files, () => {
@@ -92,6 +86,28 @@ it.each([
   },
   60_000,
 )
+
+it('[P5] a process that has waited for the files can read them on a machine that was made meanwhile', async () => {
+  const image = await readImage(folder)
+  const size = image.stdlib.length
+  const arrive = withhold(image)
+  const read = image.rest!.then(() => machine.instance.module.FS.readFile(STDLIB_ZIP).length)
+  const { pool } = await openPool(image, { base: `${folder}/`, onColdBoot() {}, hurried: async () => true })
+  const machine: Machine = await pool.take()
+  arrive()
+  expect(await read).toBe(size)
+})
+
+/** Takes the archives out of an image, and returns the function that delivers them. */
+function withhold(image: SandboxImage): () => void {
+  const { stdlib, site } = image
+  const { promise, resolve } = Promise.withResolvers<void>()
+  Object.assign(image, { stdlib: new Uint8Array(), site: new Uint8Array() })
+  image.rest = promise.then(() => {
+    Object.assign(image, { stdlib, site, rest: null })
+  })
+  return resolve
+}
 
 /** Resolves when a process has read a missing file. */
 async function missed(pool: MachinePool): Promise<void> {
