@@ -61,6 +61,7 @@ it('[SC15] [SC78] late work is told its price beforehand, and its grade is expla
   expect(explanationOf(await standing())).toMatch(
     /^The submission that counts was handed in on .*, 2 days late, and earned 10 of 11 points. The penalty of 2 points leaves 8.$/,
   )
+  expect(explanationOf({ ...(await standing()), extraMinutes: 30 })).toContain('brought forward by any extra time')
   expect(warningText(await standing())).toMatch(/It cannot lower your grade. This is your last attempt.$/)
 
   await decide({ late: false })

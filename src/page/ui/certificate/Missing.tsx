@@ -15,8 +15,8 @@ export function Missing({ award }: { award: Award }) {
   if (school && cards.some(({ isExam }) => isExam))
     return (
       <p>
-        This school grades its exams itself, so you earn a signed certificate instead. Ask for it on the page of{' '}
-        <Link href="/school">your class</Link>.
+        This school grades its exams itself, so you earn a signed certificate instead. To ask for it, open one of{' '}
+        <Link href="/school">your classes</Link>.
       </p>
     )
   return (

@@ -19,7 +19,7 @@ export function CertificateSection() {
         <h2 id="certificate">Certificate</h2>
         <p>
           This page shows the results of Check. For an official grade, choose “Hand in” in a lesson. Your grades and
-          signed certificates are in <Link href="/school">your class</Link>.
+          signed certificates are under <Link href="/school">Your classes</Link>.
         </p>
       </section>
     )

@@ -28,6 +28,7 @@ export function explanationOf(standing: LessonStanding): string {
     handedIn !== null &&
       `The ${isByWork ? 'submission that counts' : 'best submission'} was handed in on ${timeText(handedIn)}` +
         `${standing.isLate ? `, ${latenessText(standing.daysLate)},` : ''} and earned ${pointsText(standing.earned ?? 0, pointsMax)}.`,
+    handedIn !== null && standing.extraMinutes > 0 && 'The time shown is brought forward by any extra time.',
     isByWork && deductionText(standing),
     isByWork && isOutdated && 'The checks have changed since it was graded.',
     waiting > 0 && `${countText(waiting, 'submission')} ${waiting === 1 ? 'is' : 'are'} waiting for a grade.`,
