@@ -1,4 +1,5 @@
 import { textOf } from '../../contract/files.ts'
+import type { LabService } from '../../contract/lab.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { has, type LabFiles } from '../compose/compose-files.ts'
 import { dockerfileIn } from '../dockerfile/build.ts'
@@ -67,3 +68,7 @@ export function folderOfImage(files: LabFiles, image: string): string | undefine
   const declared = skaffoldContext(files, name)
   return named(`${name}-${tag}`) ?? named(name) ?? folders.find((folder) => folder === declared) ?? folders.find(isEnd)
 }
+
+/** `images` knows the folders that were guessed at the start. */
+export const contextOf = (files: LabFiles, images: readonly LabService[], image: string): string | undefined =>
+  folderOfImage(files, image) ?? images.find((one) => one.image === nameAndTag(image).name)?.context

@@ -5,7 +5,7 @@ import { readService } from '../compose/service.ts'
 import { imageProblem, SANDBOX_PYTHON, serverImage } from '../images/supported.ts'
 import { listed, nearest, problemsIn, type Problems, type Source } from '../problems.ts'
 import type { Tree } from '../yaml/tree.ts'
-import { dockerfileOf, folderOfImage, imageFolders, lastPart, nameAndTag } from './image-folders.ts'
+import { contextOf, dockerfileOf, imageFolders, lastPart, nameAndTag } from './image-folders.ts'
 
 /** Images that projects use for their shell, mostly in init containers. */
 const SHELLS = /^(busybox|alpine|curl|bash|debian|ubuntu)$/
@@ -17,10 +17,6 @@ function isShell({ image, command = [], args = [] }: Container): boolean {
   if (!serverImage(image)) return SHELLS.test(nameAndTag(image).name)
   return CLIENTS.test(line) && !/\b(redis-server|valkey-server|docker-entrypoint)\b/.test(line)
 }
-
-/** `images` knows the folders that were guessed at the start. */
-export const contextOf = (files: LabFiles, images: readonly LabService[], image: string): string | undefined =>
-  folderOfImage(files, image) ?? images.find((one) => one.image === nameAndTag(image).name)?.context
 
 /** Why a container's image cannot be pulled, or has nothing to run; null if all is well. */
 export function pullProblem(

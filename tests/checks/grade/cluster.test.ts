@@ -116,3 +116,18 @@ it.each([
   const shown = failingServiceLog(result, [...graded.logs.values()].flat())
   expect(shown.includes('RuntimeError: lock timeout')).toBe(isBlamed)
 })
+
+it('[G39] finds the cause in the image that a pod runs, not in the one that was first applied', async () => {
+  const files = { ...project({}, 1), 'orders-v2/main.py': APP.replace('VERSION', '2').replace('200_000_000', '1 // 0') }
+  const check = `def test_it(lab):
+    lab.kubectl('set image deployment/orders *=orders:v2')
+    lab.sleep(60)
+    assert lab.get('http://orders/hoard').status == 200
+`
+  const graded = await grade(files, { 'checks/test_a.py': check }, { explain: { starter: {} } })
+  expect(graded.of('test_it').cause?.findings[0]?.code).toContainEqual({
+    file: 'orders-v2/main.py',
+    line: 12,
+    text: '    return len(bytearray(1 // 0))',
+  })
+})

@@ -2,7 +2,9 @@ import { copiesOf, mountedIn, workspacePath } from '../../../contract/container.
 import type { LabEvent } from '../../../contract/events.ts'
 import { textOf } from '../../../contract/files.ts'
 import type { Finding } from '../../../contract/grade.ts'
+import type { LabService } from '../../../contract/lab.ts'
 import type { RunRequest } from '../../../contract/run.ts'
+import { contextOf } from '../../../lab/kubernetes/image-folders.ts'
 
 /** A line of the workspace. */
 export type Line = Finding['code'][number]
@@ -24,15 +26,19 @@ export class Sources {
   readonly #given = new Map<string, Set<string>>()
   readonly #paths = new Map<string, string | null>()
   readonly #services = new Map<string, string>()
+  readonly #images = new Map<string, string>()
 
   constructor(run: Pick<RunRequest, 'files' | 'lab'>, starter: Readonly<Record<string, string>>) {
     this.#run = run
     this.#starter = starter
   }
 
-  /** Learns the services of a run's processes. */
+  /** Learns the services of a run's processes, and the images of its pods. */
   meet(log: readonly LabEvent[]): void {
-    for (const event of log) if (event.kind === 'process.start') this.#services.set(event.process, event.service)
+    for (const event of log) {
+      if (event.kind === 'process.start') this.#services.set(event.process, event.service)
+      if (event.kind === 'cluster.pod') this.#images.set(event.process, event.image)
+    }
   }
 
   serviceOf(process: string): string {
@@ -54,9 +60,10 @@ export class Sources {
   /** The line behind a place in a process's container; undefined if it is in no file of the workspace. */
   at(place: { process: string; file?: string | undefined; line?: number | undefined }): Line | undefined {
     const name = this.serviceOf(place.process)
-    const key = `${name} ${place.file}`
+    const image = this.#images.get(place.process)
+    const key = `${name} ${image} ${place.file}`
     if (!this.#paths.has(key)) {
-      const service = this.#run.lab.services.find((one) => one.name === name)
+      const service = this.#containerOf(name, image)
       const mounted = mountedIn(service?.volumes)
       const path =
         service &&
@@ -144,6 +151,16 @@ export class Sources {
       depth = /^\s*(async )?def /.test(text) ? 0 : indent
     }
     return blocks
+  }
+
+  /** A pod may run another image than the lab began with, or belong to a Job that was applied later. */
+  #containerOf(name: string, image: string | undefined): LabService | undefined {
+    const { files, lab } = this.#run
+    const declared = lab.services.find((one) => one.name === name)
+    const images = lab.cluster?.images ?? []
+    const context = image === undefined ? undefined : contextOf(files, images, image)
+    if (context === undefined || context === declared?.context) return declared
+    return images.find((one) => one.context === context)
   }
 
   #linesOf(file: string): string[] {
