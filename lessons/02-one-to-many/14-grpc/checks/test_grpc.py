@@ -16,6 +16,16 @@ TABLE = "Catch `grpc.aio.AioRpcError` for both endpoints, and choose the status 
 PRIVATE = "`error.details()` can hold addresses and exceptions. Log it, and give the customer a message of your own."
 
 
+# Ends a step. It earns no points, because test_server covers it.
+@pytest.mark.points(0)
+@pytest.mark.hint("Declare the method and its fields in protos/stock.proto, with the names and types in the text.")
+def test_declared(lab):
+    """stock.proto declares Reserve and its request"""
+    fields = {"order_id": "o-1", "item": "cup", "quantity": 2}
+    response = lab.post(f"{CONSOLE}/Reserve", json=fields)
+    assert response.status == 200, f"the console could not call Reserve with {fields}: it got {response.summary}"
+
+
 @pytest.mark.points(3)
 def test_server(lab, draw):
     """stock reserves units, and refuses a bad call with the right code"""
@@ -42,6 +52,18 @@ def test_server(lab, draw):
     lab.hint("An order may be for a single unit, or for all that are left.")
     reserve(lab, {"order_id": "o-6", "item": "teapot", "quantity": left}, left=0)
     reserve(lab, {"order_id": "o-7", "item": "cup", "quantity": 1}, left=39)
+
+
+# Ends a step. It earns no points, because test_rest_api covers it.
+@pytest.mark.points(0)
+def test_products(lab):
+    """orders shows stock's items, over one channel"""
+    lab.hint("Call `GetItem`, and build the response from the message's attributes. Those hold the defaults too.")
+    expect(lab.get(f"{ORDERS}/products/teapot"), 200, {"name": "teapot", "units": 12})
+    expect(lab.get(f"{ORDERS}/products/kettle"), 200, {"name": "kettle", "units": 0})
+    lab.hint("Open one channel in the app's lifespan, and use its stub for every request.")
+    opened = len(lab.events("net.connect", **LINK))
+    assert opened <= 1, f"orders opened {opened} connections to stock, expected one for all its calls"
 
 
 @pytest.mark.points(3)

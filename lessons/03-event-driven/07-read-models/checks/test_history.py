@@ -243,6 +243,17 @@ def test_outages(lab):
     expect(lab, story, "Let `keep_projecting` restart the projector after a failure.", entries, within=RECOVERY)
 
 
+# Ends a step. It earns no points, because test_rebuild covers it.
+@pytest.mark.points(0)
+def test_courier(lab, draw):
+    """In a fresh lab, the page shows each parcel's courier"""
+    courier = draw.name()
+    start(lab)
+    publish(lab, order("b-1"), order("b-2", "cup"), parcel("b-1", "packed", 1), parcel("b-1", "shipped", 2, courier))
+    entries = [entry("b-1", parcel="shipped") | {"courier": courier}, entry("b-2", "cup") | {"courier": None}]
+    expect(lab, f"b-1 was packed for the bicycle, but shipped by {courier}", COURIER, entries)
+
+
 @pytest.mark.points(4)
 def test_rebuild(lab, draw):
     """An empty database is rebuilt from the log, couriers included"""
