@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import manifest from '../../package.json' with { type: 'json' }
+import { messageOf } from '../../src/lib/error-message.ts'
 import { fail, run } from '../../src/node/bootstrap/run.mjs'
 import { replaceFolder, sha256File } from '../../src/node/system/files.ts'
 import { CACHE, DIST, ROOT } from '../../src/node/system/paths.ts'
@@ -14,10 +15,21 @@ import { requireCompleteRun, requireOwnCommit, requirePublishedEdition } from '.
 
 const { version } = manifest
 
+/** Gives all reasons at once, because a commit that removes one of them means hours of tests. */
 function requireConditions(): void {
-  requirePublishedEdition(ROOT)
-  requireCompleteRun(allJobs(), new Inputs(), new Records())
-  requireOwnCommit(ROOT, version)
+  const reasons: string[] = []
+  for (const condition of [
+    () => requireCompleteRun(allJobs(), new Inputs(), new Records()),
+    () => requirePublishedEdition(ROOT),
+    () => requireOwnCommit(ROOT, version),
+  ]) {
+    try {
+      condition()
+    } catch (error) {
+      reasons.push(messageOf(error))
+    }
+  }
+  if (reasons.length > 0) throw new Error(reasons.join('\n\n'))
 }
 
 async function tool(script: string, ...args: string[]): Promise<void> {
