@@ -31,7 +31,7 @@ const TOOLS = {
 }
 
 /** The folders of tests/ whose quick tests are long enough for a job of their own. */
-const LARGE = ['checks', 'cli', 'grading', 'page', 'process', 'runtime', 'servers']
+const LARGE = ['checks', 'cli', 'course', 'grading', 'page', 'process', 'runtime', 'school', 'servers']
 
 export function quickJobs(): Job[] {
   const job = (name: string, suite: string, runner: Job['runner'], files: string[]): Job => ({
