@@ -47,10 +47,14 @@ async function scriptBytes(page: Page, address: string): Promise<number> {
   }
   const border = asked.findIndex((request) => IN_IDLE_TIME.test(request.url()))
   const counted = asked.filter(
-    (request, i) => border < 0 || i < border || (address === LESSON && request.url().includes('/panels-')),
+    (request, i) => border < 0 || i < border || (address === LESSON && /\/(panels|ServiceMap)-/.test(request.url())),
   )
+  return gzippedBytes(counted)
+}
+
+async function gzippedBytes(requests: Request[]): Promise<number> {
   const sizes = await Promise.all(
-    counted.map(async (request) => gzipSync(await (await request.response())!.body()).length),
+    requests.map(async (request) => gzipSync(await (await request.response())!.body()).length),
   )
   return sizes.reduce((sum, size) => sum + size, 0)
 }
@@ -59,6 +63,18 @@ test('[U18] less than 150 kB of gzipped JavaScript for the index', async ({ page
   const bytes = await scriptBytes(page, './')
   expect(bytes).toBeGreaterThan(50_000)
   expect(bytes).toBeLessThan(150_000)
+})
+
+test('[U18] less than 250 kB for the index once its recorded run is drawn', async ({ page }) => {
+  const asked: Request[] = []
+  page.on('request', (request) => {
+    if (isScript(request.url())) asked.push(request)
+  })
+  await page.goto('./')
+  const run = page.getByRole('region', { name: 'A recorded run of a lab' })
+  await expect(run.locator('[inert]').getByText('payments').first()).toBeAttached()
+  expect(asked.some((request) => request.url().includes('/RecordedMap-'))).toBe(true)
+  expect(await gzippedBytes(asked)).toBeLessThan(250_000)
 })
 
 test('[U18] less than 250 kB of gzipped JavaScript for a lesson before its editor, its panels included', async ({
