@@ -16,6 +16,12 @@ def test_ten_minutes(lab):
     assert lab.now - begun >= ${seconds - 1}
 `
 
+/** Both services change for each round. Otherwise their steps would be replayed from the cache, and no hop would run. */
+const edited = (round: number): Record<string, string> => ({
+  ...PAIR,
+  ...Object.fromEntries(['orders/main.py', 'payments/main.py'].map((file) => [file, `${PAIR[file]}\n# ${round}\n`])),
+})
+
 export const bench: Bench<{ seconds: number }> = {
   name: 'check',
   measures: `a check of ${SECONDS / 60} virtual minutes at 1 request a second, from check() to its verdict: boot of the lab, pytest, 1,200 hops`,
@@ -33,7 +39,7 @@ export const bench: Bench<{ seconds: number }> = {
     try {
       const ours: number[] = []
       for (let round = 0; round < rounds; round++) {
-        const run = runRequest(PAIR, { runId: freshRunId() })
+        const run = runRequest(edited(round), { runId: freshRunId() })
         const begun = now()
         const verdict = await runtime.check(
           { run, checks: { 'checks/test_load.py': checkOf(seconds) }, seeds: [1] },
