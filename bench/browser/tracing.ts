@@ -1,12 +1,4 @@
-interface TraceEvent {
-  name: string
-  ph: string
-  pid: number
-  tid: number
-  ts: number
-  dur?: number
-  tdur?: number
-}
+import type { TraceEvent } from '../kit/processor-time.ts'
 
 /**
  * Returns the longest task of the thread that draws the page, in ms of that thread's processor time, from a Chromium
