@@ -220,7 +220,7 @@ export const SUITES: Suite[] = [
   },
   { name: 'browser-certificate', files: ['tests/browser/certificate.spec.ts'], isCore: true },
   { name: 'browser-chosen-site', files: ['tests/browser/chosen-site.spec.ts'] },
-  { name: 'browser-preview', files: ['tests/browser/p*preview*.spec.ts', 'tests/browser/serving.spec.ts'] },
+  { name: 'browser-preview', files: ['tests/browser/*preview*.spec.ts', 'tests/browser/serving.spec.ts'] },
   { name: 'browser-accessible-lab', files: ['tests/browser/page-a11y-lab.spec.ts'] },
   { name: 'browser-looks', files: ['tests/browser/page-a11y*.spec.ts', 'tests/browser/page-touch.spec.ts'] },
   { name: 'browser-sittings', files: ['tests/browser/page-sitting*.spec.ts'] },
@@ -257,6 +257,18 @@ export const SUITES: Suite[] = [
     files: [`tests/browser/school-${name}.spec.ts`],
   })),
   { name: 'browser-school', files: ['tests/browser/school*.spec.ts'] },
+  {
+    name: 'browser-links',
+    files: ['link', 'moments', 'earlier-edition'].map((name) => `tests/browser/page-${name}.spec.ts`),
+  },
+  {
+    name: 'browser-offline',
+    files: ['page-offline', 'packed', 'packs'].map((name) => `tests/browser/${name}.spec.ts`),
+  },
+  {
+    name: 'browser-project',
+    files: ['project', 'page-refactor', 'page-versions'].map((name) => `tests/browser/${name}.spec.ts`),
+  },
   // The last row includes all pages that no other row names.
   { name: 'browser-pages', files: ['tests/browser/*.spec.ts'] },
 ]
