@@ -5,12 +5,13 @@ import { now } from '../kit/clock.ts'
 import { MissingPeer } from './missing.ts'
 import { realPython } from './real.ts'
 
-/** The one check of the timeouts lesson that waits for nothing. */
-export const QUICKEST = 'test_passes_the_payment_on'
+/** The checks of the timeouts lesson that wait for nothing. The second is skipped natively. */
+export const QUICKEST = 'test_passes_the_payment_on or test_payments_is_gone'
 
 /**
  * Returns how long (ms) a lesson's checks take on CPython, with uvicorn, toxiproxy and pytest in real time, including
- * their start. All checks must pass. `only`: as for runNative.
+ * their start. No check may fail. One that needs the simulation ends early, which favours the peer. `only`: as for
+ * runNative.
  */
 export async function checkNatively(lesson: Exported, only: string): Promise<number> {
   const missing = whyNotNative()
@@ -21,11 +22,11 @@ export async function checkNatively(lesson: Exported, only: string): Promise<num
     const begun = now()
     const results = await runNative(lesson, python, servers, only)
     const taken = now() - begun
-    const failed = [...results]
-      .filter(([, { outcome }]) => outcome !== 'passed')
-      .map(([id, { why }]) => `\n  ${id}: ${why}`)
-    if (failed.length > 0) throw new Error(`natively these did not pass:${failed.join('')}`)
-    if (results.size === 0) throw new Error(`natively no check ran: none matches "${only}"`)
+    const listed = (wanted: 'passed' | 'failed' | 'skipped'): string =>
+      [...results].flatMap(([id, { outcome, why }]) => (outcome === wanted ? `\n  ${id}: ${why}` : [])).join('')
+    if (listed('failed')) throw new Error(`natively these failed:${listed('failed')}`)
+    if (listed('skipped')) process.stderr.write(`  natively these were skipped:${listed('skipped')}\n`)
+    if (!listed('passed')) throw new Error(`natively no check passed of those that match "${only}"`)
     return taken
   } finally {
     await servers.stop()
