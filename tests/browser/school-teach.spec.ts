@@ -274,11 +274,13 @@ test('[SC25] [SC5] [SC64] a term’s dates are filled in, saved together and cop
   await owner.getByLabel('Attempts: Validation and errors').fill('2')
   await review(owner, 'dates')
   const opens = owner.getByLabel('Opens: Validation and errors')
+  // Monaco keeps alerts of its own at the end of the page once it has loaded.
+  const problem = owner.getByRole('main').getByRole('alert')
   await opens.fill('2042-01-01T09:00')
-  await expect(owner.getByRole('alert')).toContainText('“Validation and errors” would be due before it opens')
+  await expect(problem).toContainText('“Validation and errors” would be due before it opens')
   await review(owner, 'due-before-it-opens')
   await opens.fill('')
-  await expect(owner.getByRole('alert')).toBeHidden()
+  await expect(problem).toBeHidden()
 
   // The edits outlive the page, and the browser asks before it closes.
   await owner.goto(`${school.origin}/#/school`)
