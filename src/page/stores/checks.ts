@@ -18,6 +18,7 @@ import type { StorePorts } from './ports.ts'
 import { labOf, requestOf } from './run/request.ts'
 import { outOfReach, type Failure } from './run/failures.ts'
 import { createPointsOfNoReturn, type PointOfNoReturnSearch } from './points-of-no-return.ts'
+import { UNCHECKED } from './unchecked.ts'
 import { isMachineFailure } from '../../contract/machine-failure.ts'
 
 /** [U70] A coding step, with the names of its checks. */
@@ -152,18 +153,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   }
 
   const store = createStore<ChecksState>()((set, get) => ({
-    status: 'idle',
-    expected: null,
-    planned: [],
-    results: [],
-    step: null,
-    verdict: null,
-    failure: null,
-    stale: false,
-    putBack: [],
-    request: null,
-    logs: new Map(),
-    pointsOfNoReturn: new Map(),
+    ...UNCHECKED,
 
     findPointOfNoReturn: async (check) => {
       const { request } = get()

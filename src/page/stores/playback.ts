@@ -4,6 +4,7 @@ import type { Lab, LabEvent, Ns, SandboxRuntime, SavedRequest } from './contract
 import type { LessonStores } from './lesson-stores.ts'
 import { createRun } from './run/index.ts'
 import { createUi } from './ui.ts'
+import { UNCHECKED } from './unchecked.ts'
 
 /** A recorded run. */
 export interface Recording {
@@ -44,18 +45,7 @@ export function playBack({ lab, events }: Recording, speed: number): Playback {
   )
   run.setState({ lab, status: 'running' })
   const checks: ChecksStore = createStore<ChecksState>()(() => ({
-    status: 'idle',
-    expected: null,
-    planned: [],
-    results: [],
-    step: null,
-    verdict: null,
-    failure: null,
-    stale: false,
-    putBack: [],
-    request: null,
-    logs: new Map(),
-    pointsOfNoReturn: new Map(),
+    ...UNCHECKED,
     run: refuse,
     findPointOfNoReturn: refuse,
     cancelPointOfNoReturn() {},

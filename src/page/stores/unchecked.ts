@@ -1,0 +1,17 @@
+import type { ChecksState } from './checks.ts'
+
+/** The state of the checks before the first run. The first page needs it without the store that runs them. */
+export const UNCHECKED = {
+  status: 'idle',
+  expected: null,
+  planned: [],
+  results: [],
+  step: null,
+  verdict: null,
+  failure: null,
+  stale: false,
+  putBack: [],
+  request: null,
+  logs: new Map(),
+  pointsOfNoReturn: new Map(),
+} as const satisfies Partial<ChecksState>
