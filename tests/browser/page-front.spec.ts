@@ -20,6 +20,12 @@ test('[U41] the first screen has every part, time travel and the incident of the
   await expect(page.getByRole('button', { name: 'Begin' })).toBeVisible()
 })
 
+test('[K1] the recorded run says so if its map cannot be downloaded', async ({ page }) => {
+  await page.route('**/RecordedMap-*.js', (route) => route.abort())
+  await page.goto('./')
+  await expect(page.getByRole('region', { name: 'A recorded run of a lab' })).toContainText('could not be downloaded')
+})
+
 test('[K1] the handle goes to any moment of the recorded run, and back', async ({ page }) => {
   await page.goto('./')
   const run = page.getByRole('region', { name: 'A recorded run of a lab' })

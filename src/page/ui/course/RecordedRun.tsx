@@ -10,15 +10,14 @@ import { chapters, end, lesson, speed } from './recorded-story.ts'
 import styles from './RecordedRun.module.css'
 import { useClock } from './use-clock.ts'
 
-/**
- * The map loads after the page, because nobody waits for it. Its space is reserved, and stays empty if the map cannot
- * be loaded.
- */
+const MissingMap = () => <p className={styles.map}>The map could not be downloaded. Reload the page to try again.</p>
+
+/** The map loads after the page, because nobody waits for it. Its space is reserved. */
 const RecordedMap = lazy(async () => {
   await new Promise<void>((resolve) => {
     whenIdle(resolve, 2000)
   })
-  return import('./RecordedMap.tsx').catch(() => ({ default: () => <></> }))
+  return import('./RecordedMap.tsx').catch(() => ({ default: MissingMap }))
 })
 
 /**
