@@ -76,6 +76,8 @@ it('[D20] shows what newer editions change, and adopts one lesson or all', async
   const splits = splitsSince(readCourse(made.dir))
   const { stdout } = await run('editions')
   expect(stdout).toMatch(/faultline\/project-2 {2}edition 1 to \d+\n.*oversells/)
+  expect(stdout).not.toContain('    lesson.md')
+  expect((await run('editions', 'project-1')).stdout).toContain('    lesson.md')
   expect((await run('editions', 'project-1', '--diff')).stdout).toContain('\n+@pytest.mark.races')
   expect(fs.readFileSync(at('lessons/course.yaml'), 'utf8')).toBe(COURSE)
   expect(await withRaces()).toEqual([false, false])

@@ -27,7 +27,12 @@ export function editionsCommand(names: string[], { course: dir, diff, adopt }: E
   const asked = names.length > 0 ? names.map((name) => idOf(name, chosen)) : chosen
   const changed = [...new Set(asked)].filter((id) => archive.hasChanged(course.editionOf(id), id))
   const splits = splitsSince(course).filter(({ first }) => names.length === 0 || changed.includes(first))
-  for (const id of changed) sayChanges(id, course.editionOf(id), diff === true, splits)
+  for (const id of changed) {
+    sayChanges(id, course.editionOf(id), splits)
+    // A whole course has over a thousand files.
+    if (diff || names.length > 0) sayFiles(id, course.editionOf(id), diff === true)
+    say('')
+  }
   if (changed.length === 0) say(`No newer edition changes ${names.length > 0 ? 'these' : "the course's"} lessons.`)
   const isBehind = names.length === 0 && (course.settings.edition ?? 1) < archive.latest
   if (adopt && (changed.length > 0 || isBehind)) adoptLatest(course, names.length > 0 ? changed : null, splits)
@@ -46,23 +51,26 @@ function idOf(name: string, builtIn: string[]): string {
   throw new UsageError(`${name} is not one of the course's built-in lessons.${near ? ` Did you mean ${near}?` : ''}`)
 }
 
-function sayChanges(id: string, edition: number, withDiff: boolean, splits: readonly Split[]): void {
+function sayChanges(id: string, edition: number, splits: readonly Split[]): void {
+  const archive = builtInEditions()
+  say(`${strong(PREFIX + shortName(id))}  edition ${edition} to ${archive.latest}`)
+  for (const change of archive.changesSince(edition, id)) say(`  ${change}`)
+  for (const { second } of splits.filter(({ first }) => first === id))
+    say(`  It has been split. --adopt puts its second half, ${PREFIX}${shortName(second)}, into the course too.`)
+}
+
+function sayFiles(id: string, edition: number, withDiff: boolean): void {
   const archive = builtInEditions()
   const [before, after] = [edition, archive.latest].map((one) => archive.filesIn(one, archive.foldersOf(one, id)))
   const paths = Object.keys({ ...before, ...after })
     .filter((path) => !isSame(before![path], after![path]))
     .sort()
-  say(`${strong(PREFIX + shortName(id))}  edition ${edition} to ${archive.latest}`)
-  for (const change of archive.changesSince(edition, id)) say(`  ${change}`)
-  for (const { second } of splits.filter(({ first }) => first === id))
-    say(`  It has been split. --adopt puts its second half, ${PREFIX}${shortName(second)}, into the course too.`)
   for (const path of paths) {
     const [old, now] = [textOf(before!, path) ?? '', textOf(after!, path) ?? '']
     if (withDiff && old !== now)
       say(createTwoFilesPatch(path, path, old, now, '', '', { context: 2 }).replace(/^(Index.*\n)?=+\n/, ''))
     else say(dim(`    ${path.replace(`lessons/${id}/`, '')}`))
   }
-  say('')
 }
 
 /** `chosen`: null for the whole course. */
