@@ -24,13 +24,27 @@ async function restart(): Promise<string> {
 }
 
 it('[D24] [SC8] a pass of the whole lesson counts for both halves, and a later one only for the first', async () => {
-  const { id, learner: early, path: inClass } = await smallClass(test)
+  const { id, instructor, learner: early, path: inClass } = await smallClass(test)
   const [partly, late] = [await test.addPerson('learner', id, 'Partly'), await test.addPerson('learner', id, 'Late')]
   const whole = { lesson: FIRST, checks: checks('test_says_hello', 'test_status') }
   await addGraded(test, id, early, whole)
   await addGraded(test, id, early, whole)
   await addGraded(test, id, partly, { ...whole, points: 1.5 })
   await addGraded(test, id, late, { lesson: FIRST, checks: checks('test_says_hello') })
+  const [excused, byHand] = [await test.addPerson('learner', id, 'Ill'), await test.addPerson('learner', id, 'Oral')]
+  const undecided = { extension: null, points: null, late: null, excused: false, comment: '' }
+  const decide = (who: Person, decision: object) =>
+    test.json(instructor, 'PUT', `${inClass}/members/${who.id}/lessons/${FIRST}`, { ...undecided, ...decision })
+  await decide(excused, { excused: true })
+  await decide(byHand, { points: 3 })
+  await decide(early, { late: true })
+  await test.json(instructor, 'PUT', `${inClass}/policies/${FIRST}`, {
+    due: test.time,
+    late: 0.5,
+    penaltyPerDay: 0,
+    attempts: null,
+  })
+  for (const who of [partly, late]) await decide(who, { late: false })
 
   for (const [name, text] of Object.entries(splitCourse())) {
     const file = path.join(test.school.course.folder, name)
@@ -43,9 +57,14 @@ it('[D24] [SC8] a pass of the whole lesson counts for both halves, and a later o
   expect(report.match(/\w+, \S+: from no grade .*?\./g)).toEqual([
     'Learner, 01-part/02-hello: from no grade to 3 of 3.',
   ])
+  expect(report).toMatch(/Learner, \S+02-hello: .* counts for it too. The late penalty does not carry over/)
+  expect(report).toMatch(
+    /Ill, \S+02-hello: from excused to no grade. The excuse in \S+01-hello, .* does not carry over/,
+  )
+  expect(report).toMatch(/Oral, \S+02-hello: from 2 of 2 to no grade. The grade by hand in/)
   expect(await restart()).toBe('')
   const standings = (who: Person) => test.json<LessonStanding[]>(who, 'GET', `${inClass}/standings`)
-  expect(await standings(early)).toMatchObject([{ points: 2 }, { points: 3, attempts: 1 }])
+  expect(await standings(early)).toMatchObject([{ points: 1 }, { points: 3, attempts: 1 }])
   expect(await standings(partly)).toMatchObject([{ points: 1 }, { points: null }])
   expect(await standings(late)).toMatchObject([{ points: 2 }, { points: null }])
 })

@@ -95,7 +95,7 @@ export async function planChange(
     }
   for (const half of newSecondHalves(course, before ?? []).filter(({ splitFrom }) => usage.has(splitFrom))) {
     lessons.push({ id: half.id, from: half.id, sentences: describeSplit(half), advice: [] })
-    grades.push(await gradesFromWhole(db, half, syllabusOf(entries).get(half.id)!))
+    grades.push(await gradesFromWhole(db, half, syllabusOf(entries), classes))
   }
   return {
     before,

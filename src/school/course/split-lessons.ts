@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { isOfWhole } from '../../contract/course-editions.ts'
 import type { Lesson } from '../../contract/lesson.ts'
+import type { LessonStanding } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
 import { standingsChanged } from '../grades/changes.ts'
 import { gradesOf } from '../grades/class-grades.ts'
@@ -10,6 +11,7 @@ import type { School } from '../school.ts'
 import type { SyllabusEntry } from './entry.ts'
 import type { GradeChange } from './grade-changes.ts'
 import type { SchoolCourse } from './school-course.ts'
+import type { Syllabus } from './syllabus.ts'
 
 type SecondHalf = Lesson & { splitFrom: string }
 
@@ -45,19 +47,43 @@ export const describeSplit = ({ splitFrom }: SecondHalf): string[] => [
   'Everybody else has to hand it in. It takes no dates, excuses or points by hand from the first half.',
 ]
 
-/** [SC8] Returns the grades that `passSecondHalf` will give. */
-export async function gradesFromWhole(db: Db, half: SecondHalf, entry: SyllabusEntry): Promise<GradeChange[]> {
-  const why = `The pass of ${half.splitFrom}, from which this lesson was split, counts for it too.`
+/** Names what shapes a learner's grade in the first half, but not in the second; undefined if there is nothing. */
+function leftBehind(first: LessonStanding, second: LessonStanding): string | undefined {
+  if (second.isExcused || second.isOverridden) return undefined
+  if (first.isExcused) return 'The excuse'
+  if (first.isOverridden) return 'The grade by hand'
+  return first.points !== first.earned && second.points !== null && !second.isLate ? 'The late penalty' : undefined
+}
+
+/**
+ * [SC8] Returns the grades that `passSecondHalf` will give in these classes, and those that an instructor may have to
+ * set again. `syllabus` has both halves.
+ */
+export async function gradesFromWhole(
+  db: Db,
+  half: SecondHalf,
+  syllabus: Syllabus,
+  classes: readonly { id: string }[],
+): Promise<GradeChange[]> {
+  const [whole, entry] = [syllabus.get(half.splitFrom), syllabus.get(half.id)!]
+  const passes = await passesOfWhole(db, half)
   const changes: GradeChange[] = []
-  for (const [classId, passes] of Map.groupBy(await passesOfWhole(db, half), (one) => one.class_id)) {
-    const { lessons, rows, written } = await gradesOf(db, classId, [entry])
+  for (const { id: classId } of classes) {
+    const { lessons, rows, written } = await gradesOf(db, classId, whole ? [entry, whole] : [entry])
+    const own = new Map(passes.filter((one) => one.class_id === classId).map((one) => [one.user_id, one]))
     for (const { learner, standings } of rows) {
-      const pass = passes.find(({ user_id }) => user_id === learner.id)
-      if (pass === undefined) continue
-      const facts = { ...NO_FACTS, handIns: [{ ...pass, at: pass.at.getTime() }] }
-      const before = standings[0]!
-      const after = standingFrom(entry, lessons[0]!.policy, facts, written.about(learner.id, entry.id))
-      if (after.points !== before.points) changes.push({ classId, learner, lesson: entry.id, before, after, why })
+      const [before, first, pass] = [standings[0]!, standings[1], own.get(learner.id)]
+      const facts = pass && { ...NO_FACTS, handIns: [{ ...pass, at: pass.at.getTime() }] }
+      const after = facts ? standingFrom(entry, lessons[0]!.policy, facts, written.about(learner.id, entry.id)) : before
+      const left = first && leftBehind(first, after)
+      const change = { classId, learner, lesson: entry.id, after }
+      if (after.points !== before.points) {
+        const counts = `The pass of ${half.splitFrom}, from which this lesson was split, counts for it too.`
+        changes.push({ ...change, before, why: left ? `${counts} ${left} does not carry over.` : counts })
+      } else if (left) {
+        const why = `${left} in ${half.splitFrom}, from which this lesson was split, does not carry over.`
+        changes.push({ ...change, before: first, why })
+      }
     }
   }
   return changes
