@@ -106,8 +106,10 @@ export class Timeline {
       const cause = this.causes.find((one) => one === event) ?? this.causes.find(isDelivery)
       return cause && this.entryOfCause(cause)
     }
+    // What a database reports was caused by its client's code.
+    const process = event.kind.startsWith('db.') && 'client' in event ? event.client : event.process
     const own = [...steps.keys()].filter(
-      (step) => steps[step]!.events <= seq && (!event.process || calls[steps[step]!.call]!.process === event.process),
+      (step) => steps[step]!.events <= seq && (!process || calls[steps[step]!.call]!.process === process),
     )
     const last = own.at(-1)
     if (event.kind !== 'process.breakpoint') return last === undefined ? undefined : this.#originOf(last)

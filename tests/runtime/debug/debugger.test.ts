@@ -49,6 +49,23 @@ it('[DB5] keeps a recording for probes only until the debugger closes', async ()
   await expect(probe()).rejects.toThrow('The replay differs')
 })
 
+it('[DB1] opens a statement at the line that sent it', async () => {
+  const code = `import psycopg
+@app.post("/")
+def order():
+    db = psycopg.connect("postgresql://postgres:secret@db/postgres")
+    db.execute("SELECT 42")
+    db.commit()
+    return 1
+`
+  const db = '  db:\n    image: postgres:17\n    environment: {POSTGRES_PASSWORD: secret}\n'
+  const played = await play(runtime, runOf(web(code, db)), [post(10, 'http://web:8000/')], 11)
+  const { timeline, where } = await record(runtime, played)
+  const entry = (sql: string) =>
+    timeline.entryOf(played.events.find((event) => event.kind === 'db.statement' && event.text === sql)!.seq)
+  expect(['SELECT 42', 'COMMIT'].map(entry).map(where)).toEqual(['web: db.execute("SELECT 42")', 'web: db.commit()'])
+})
+
 describe('an order through three services and a broker', () => {
   let played: Awaited<ReturnType<typeof play>>
   let shop: Awaited<ReturnType<typeof record>>
