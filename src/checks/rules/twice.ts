@@ -96,12 +96,14 @@ function repeatedWrite(run: Run, control: Run): Proof | null {
   const repeated = adding.findLast((one) => adding.every((other) => other.service !== one.service || isRepeated(other)))
   if (!repeated) return null
   const { what, event } = repeated
+  // The log does not say whether an upsert has added a row, and a false pass would be worse than a false failure.
+  const upsert = what.startsWith('INSERT') ? ' (ON CONFLICT DO UPDATE counts, DO NOTHING does not)' : ''
   return {
     event,
     assertions: [
       `statements = lab.events("db.statement", process=${quoted(event.process)}, since=started)`,
       `done = [one for one in statements if one.rows and ${quoted(what.toLowerCase())} in one.text.lower().replace('"', "")]`,
-      `assert len(done) <= ${countOf(usual, repeated)}, done`,
+      `assert len(done) <= ${countOf(usual, repeated)}, f"{len(done)} statements wrote a row${upsert}: {done}"`,
     ],
   }
 }
