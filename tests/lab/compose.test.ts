@@ -141,6 +141,13 @@ describe('broken YAML', () => {
     })
   })
 
+  it('reports one missing space once', () => {
+    const text = 'services:\n  orders:\n    environment:\n      A: b\n     C: d\n      E: f\n'
+    const lines = read(text).problems.map(({ line }) => line)
+    expect(lines).toContain(5)
+    expect(lines).toEqual([...new Set(lines)])
+  })
+
   it('names the line of a bracket that is never closed', () => {
     const p = only(read('services:\n  orders:\n    ports: [8001\n').problems)
     expect(p.message).toMatch(/^not valid YAML/)

@@ -49,6 +49,8 @@ export function parseYaml(text: string, merge = false): Yaml {
   const broken = doc.errors
     .slice(0, MAX_REPORTED)
     .map((error) => ({ line: lineAt(offsetOfError(doc, error)), message: messageOf(error), help: helpFor(error.code) }))
+    // One slip often breaks several rules.
+    .filter(({ line }, i, all) => all[i - 1]?.line !== line)
   const again = seen.again.slice(0, MAX_REPORTED).map(({ offset, key }) => ({
     line: lineAt(offset),
     message: `the key "${key}" is here twice`,
