@@ -26,6 +26,17 @@ describe('faultline doctor', () => {
     })
   })
 
+  it('names the port that a failing health check should use, before the service that waits for it', async () => {
+    const waits = '    depends_on: {payments: {condition: service_healthy}}\n'
+    const probe = '    healthcheck: {test: "curl -f http://localhost:9000/", interval: 1s, retries: 2}\n'
+    const compose = `services:\n  orders:\n${served('app', 8000)}${waits}  payments:\n${served('app', 8001)}${probe}`
+    const { stdout } = await doctor({ 'compose.yaml': compose, 'app.py': APP }, '--json')
+    expect((JSON.parse(stdout) as { findings: Finding[] }).findings).toMatchObject([
+      { message: expect.stringContaining('`payments` is unhealthy'), wayOut: expect.stringContaining('port 8001') },
+      { message: '`orders` never started.' },
+    ])
+  })
+
   it('lists the blockers of the Compose file and of a trial run together', async () => {
     const { code, stdout } = await doctor(
       {

@@ -229,6 +229,14 @@ describe('faultline run', () => {
     expect(stdout).not.toMatch(/request-1: not|fault-1 .*met/)
   })
 
+  it('says on which port a service listens if another calls the wrong one', async () => {
+    const call = "import socket; socket.create_connection(('greeter', 9))"
+    const caller = `  caller:\n    build: ./greeter\n    command: python -c "${call}"\n    depends_on: [greeter]\n`
+    const dir = inFolder(project({ 'compose.yaml': project()['compose.yaml']! + caller }))
+    const { stdout } = await faultline(dir, 'run', '.', '--for', '5s')
+    expect(stdout).toMatch(/\ncaller was refused at greeter:9, because greeter listens on port \d+\n/)
+  })
+
   it('says what never started, and why', async () => {
     const compose = project()['compose.yaml']!
     const db = `${compose}    depends_on: {db: {condition: service_healthy}}\n  db:\n    build: ./greeter\n    command: python -c "import time; time.sleep(1000)"\n    healthcheck: {test: "curl -f http://localhost:9000/", interval: 1s, retries: 2}\n`

@@ -61,7 +61,11 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   if (!options.dryRun || databaseUrl() === undefined)
     running.defer(lockDataFolder(data, 'Stop it first, or name another folder with --data.'))
   const log = createLog()
-  const school = await openSchool(databaseOf(data), { course, log, now: Date.now }, !options.dryRun)
+  const school = await openSchool(
+    databaseOf(data),
+    { course, log, now: Date.now },
+    { mayUpgrade: !options.dryRun, say },
+  )
   running.defer(() => school.close())
   const change = await announceChange(school, options, say)
   if (options.dryRun) return OK

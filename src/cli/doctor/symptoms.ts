@@ -152,7 +152,9 @@ export class Symptoms {
       return { service, seen, failure, hidden: failure === null ? this.#hidden(service, seen) : null }
     })
     const routes = routesOf(this.#files, this.#lab)
-    const findings = all.flatMap(({ service, seen, failure, hidden }): Finding[] => {
+    // A service that never started is a consequence, so it comes after its cause.
+    const causesFirst = all.toSorted((a, b) => Number(b.seen.isStarted) - Number(a.seen.isStarted))
+    const findings = causesFirst.flatMap(({ service, seen, failure, hidden }): Finding[] => {
       const problems = [...seen.problems.values()].filter(({ code }) => !hidden || code !== 'host')
       const cause = failure === null ? undefined : problems.pop()
       const others = [...problems.map((one) => this.#findingOf(service, one)), ...this.#unknownHosts(service, seen)]
@@ -297,6 +299,8 @@ function wayOutOf(service: LabService, seen: Seen, absent: readonly string[], st
       ? 'A real cluster would not start it either. Add what it lacks to the manifests.'
       : 'Deal with the services that it waits for.'
   if (absent.length > 0) return `It had to start without ${listed(absent)}. Deal with that first.`
+  if (seen.unhealthy?.endsWith('connection refused') && seen.ports.size > 0)
+    return `It listens on port ${[...seen.ports].join(', ')}. Check the address in its \`healthcheck\`.`
   return loopbackOf(seen) || isElsewhere(service, seen)
     ? 'Let it listen on 0.0.0.0, and on the port that `ports` names after the colon.'
     : step

@@ -1,16 +1,18 @@
-import type { LabEvent } from '../../contract/events.ts'
+import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { Lab } from '../../contract/lab.ts'
 
 /**
- * Finds requests without a response, faults without an effect, and services that never started. No event reports them,
- * and silence would look like a mistake.
+ * Finds requests without a response, faults without an effect, calls to the wrong port, and services that never
+ * started. No event reports them, and silence would look like a mistake.
  */
 export class UnfinishedWork {
   readonly #waiting = new Set<string>()
   readonly #idle = new Map<string, string>()
   readonly #commands = new Map<string, string>()
   readonly #unready = new Map<string, string>()
+  readonly #ports = new Map<string, Set<number>>()
+  readonly #refused = new Map<string, EventOf<'net.refused'>>()
   readonly #unstarted: Map<string, string>
 
   constructor(lab: Lab) {
@@ -29,6 +31,9 @@ export class UnfinishedWork {
     else if (event.kind === 'http.response' || event.kind === 'http.failed' || event.kind === 'client.failed')
       this.#waiting.delete(event.request ?? '')
     else if (event.kind === 'process.start') this.#unstarted.delete(event.service)
+    else if (event.kind === 'net.listen')
+      this.#ports.set(event.process, (this.#ports.get(event.process) ?? new Set<number>()).add(event.port))
+    else if (event.kind === 'net.refused') this.#refused.set(`${event.from} ${event.to} ${event.port}`, event)
     else if (event.kind === 'fault.arm') this.#idle.set(event.id, event.spec.type)
     else if (event.kind === 'fault.hit') this.#idle.delete(event.id)
     else if (event.kind === 'command' && event.command.type === 'kubectl')
@@ -48,6 +53,11 @@ export class UnfinishedWork {
     const idle = [...this.#idle].map(([id, type]) => `${id} (${type}) had no effect`)
     const pods = [...this.#unready].map(([pod, status]) => `${pod}: ${status} when the run ended`)
     const commands = [...this.#commands.values()].map((line) => `${line}: still waiting when the run ended`)
-    return [...unstarted, ...pods, ...commands, ...waiting, ...idle]
+    const misdirected = [...this.#refused.values()].flatMap(({ from, to, port }) => {
+      const ports = [...(this.#ports.get(to) ?? [])]
+      if (ports.length === 0 || ports.includes(port)) return []
+      return `${from} was refused at ${to}:${port}, because ${to} listens on port ${ports.join(', ')}`
+    })
+    return [...unstarted, ...misdirected, ...pods, ...commands, ...waiting, ...idle]
   }
 }
