@@ -4,6 +4,7 @@ import { NOTHING_WITHHELD, readWithheld } from '../grading/grading-yaml.ts'
 import { isUpToDate, migrate } from './database/migrate.ts'
 import { openDatabase, type DatabaseLocation } from './database/open.ts'
 import type { Db } from './database/tables.ts'
+import { waitForEarlierVersion } from './ops/earlier-version.ts'
 import { openQueue, type Queue } from './pg-boss.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { unprovedSyllabus, type Syllabus } from './course/syllabus.ts'
@@ -32,11 +33,17 @@ export async function readSchoolCourse(folder: string, withheldFolder?: string):
   return { folder, title: course.title, lessons: await course.with(withheld), withheld }
 }
 
-/** Unless it `mayUpgrade`, it refuses a database that an earlier version has left. */
+interface Opening {
+  /** If false, a database that an earlier version has left is refused. */
+  mayUpgrade?: boolean
+  /** Is told why opening has to wait. By default, the log is. */
+  say?: (text: string) => void
+}
+
 export async function openSchool(
   place: DatabaseLocation,
   given: Pick<School, 'course' | 'log' | 'now'>,
-  mayUpgrade = true,
+  { mayUpgrade = true, say = (text) => given.log.warn(text) }: Opening = {},
 ): Promise<School> {
   const database = await openDatabase(place, given.log)
   const prepare = async (): Promise<Queue> => {
@@ -45,6 +52,7 @@ export async function openSchool(
         'this version of Faultline has not served this school yet, and a dry run may not upgrade its database. ' +
           'Make a backup, and start it without --dry-run.',
       )
+    if ('url' in place) await waitForEarlierVersion(database.db, say)
     await migrate(database.db)
     await summariseOldResults(database.db)
     return openQueue(database, given.log)

@@ -1,10 +1,15 @@
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
+import { sql } from 'kysely'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import type { Submission } from '../../src/contract/school.ts'
 import { buildPageForAnyCourse } from '../../tools/build.ts'
 import { BUNDLE } from '../../tools/grading/run.ts'
+import { migrate } from '../../src/school/database/migrate.ts'
+import { openDatabase } from '../../src/school/database/open.ts'
+import { createLog } from '../../src/school/ops/log.ts'
+import { openQueue } from '../../src/school/pg-boss.ts'
 import { addClass, type MadeUpClass } from '../../tools/school/learners.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
 import { SchoolProcess } from '../../tools/school/process.ts'
@@ -122,4 +127,23 @@ it.skipIf(whyNoPostgres())('[SC52] [SC53] only the server’s course is graded (
   await expect.poll(() => laterAt(next), SLOWLY).toMatchObject(GRADED)
   expect([await otherWorker.stop(), await otherServer.stop()]).toEqual([0, 0])
   expect(otherWorker.output + otherServer.output).not.toContain('sesame')
+})
+
+it.skipIf(whyNoPostgres())('[SC67] the upgrade waits while release 0.1 runs (needs PostgreSQL)', async () => {
+  const postgres = await temporaryPostgres()
+  onTestFinished(() => postgres.end())
+  const log = createLog()
+  const earlier = await openDatabase(postgres, log)
+  onTestFinished(() => earlier.close())
+  await migrate(earlier.db, '006-operations')
+  const { boss } = await openQueue(earlier, log)
+  await boss.supervise()
+
+  const server = faultline('serve . --data upgraded --port 0 --jobs 0', postgres.url)
+  await server.says(/An earlier version of Faultline uses this database/)
+  const migrations = await sql`select max(name) as last from kysely_migration`.execute(earlier.db)
+  expect(migrations.rows).toEqual([{ last: '006-operations' }])
+
+  await boss.stop({ graceful: false })
+  expect((await fetch(`${await server.origin()}/readyz`)).status).toBe(200)
 })

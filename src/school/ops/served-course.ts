@@ -6,7 +6,7 @@ import type { SchoolCourse } from '../course/school-course.ts'
 
 /** How often a server confirms its course, and after how long without that another course may replace it. */
 export const CONFIRM_MS = 3000
-const EXPIRED = sql<Date>`now() - interval '15 seconds'`
+export const EXPIRED = sql<Date>`now() - interval '15 seconds'`
 
 /** A digest of everything that decides grades: Faultline's version, the lessons, and the withheld folder. */
 export const courseDigest = ({ lessons, withheld }: SchoolCourse, randomRuns = GRADED_RUNS): string =>
