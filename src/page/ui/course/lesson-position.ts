@@ -47,9 +47,12 @@ export function placeText(cards: readonly LessonCard[], id: string, corePath?: b
   return place.number === 0 ? 'Optional' : `Lesson ${place.number} of ${place.of}`
 }
 
-/** Returns a lesson's place in the course; null if it is not in the course, such as a folder. */
-export function placeOf(cards: readonly LessonCard[], id: string): LessonPosition | null {
-  const ordered = inOrder(cards)
+/**
+ * Returns a lesson's place in the course; null if it is not in the course, such as a folder. With `corePath`, its
+ * neighbours are core lessons.
+ */
+export function placeOf(cards: readonly LessonCard[], id: string, corePath = false): LessonPosition | null {
+  const ordered = inOrder(cards).filter((card) => card.id === id || !(corePath && card.isFurther))
   const at = ordered.findIndex((card) => card.id === id)
   const part = groupByPart(cards).find((one) => one.id === ordered[at]?.part.id)
   if (part === undefined) return null

@@ -1,8 +1,9 @@
 import { useMemo } from 'react'
-import { useAppStores } from '../../stores/index.ts'
+import { useAppStores, useSettings } from '../../stores/index.ts'
 import { placeOf, type LessonPosition } from './lesson-position.ts'
 
 export function useLessonPosition(id: string): LessonPosition | null {
   const { cards } = useAppStores()
-  return useMemo(() => placeOf(cards, id), [cards, id])
+  const corePath = useSettings((settings) => settings.corePath)
+  return useMemo(() => placeOf(cards, id, corePath), [cards, id, corePath])
 }

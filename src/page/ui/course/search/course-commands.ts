@@ -4,7 +4,7 @@ import type { Command, PageActions } from '../../workbench/commands/command.ts'
 
 /** Commands that open the lessons before and after this one. */
 export function courseCommands(app: AppStores, { lesson }: LessonStores, page: PageActions): Command[] {
-  const place = placeOf(app.cards, lesson.id)
+  const place = placeOf(app.cards, lesson.id, app.settings.getState().corePath)
   if (place === null) return []
   return [
     {
