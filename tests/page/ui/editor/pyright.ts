@@ -16,6 +16,7 @@ const FOLDER = path.join(ROOT, 'public', 'editor')
 /** Runs Pyright on the learner's files, as the editor's worker does. */
 export class Editor {
   readonly diagnostics = new Map<string, string[]>()
+  readonly #texts = new Map<string, string>()
   #heard: (() => void)[] = []
   readonly connection: Connection
   readonly pyright: Pyright
@@ -51,7 +52,7 @@ export class Editor {
       this.diagnostics.set(
         uri.replace(`file://${PROJECT}/`, ''),
         diagnostics
-          .filter((one) => one.severity === 1 && isHelpful(one))
+          .filter((one) => one.severity === 1 && isHelpful(one, this.#texts.get(uri) ?? ''))
           .map(({ range, message }) => `${range.start.line + 1}: ${message.split('\n')[0]}`),
       )
       for (const one of this.#heard.splice(0)) one()
@@ -59,6 +60,7 @@ export class Editor {
   }
 
   async open(name: string, text: string): Promise<string[]> {
+    this.#texts.set(`file://${PROJECT}/${name}`, text)
     this.connection.tell('textDocument/didOpen', {
       textDocument: { uri: `file://${PROJECT}/${name}`, languageId: 'python', version: 1, text },
     })

@@ -110,3 +110,19 @@ it('[Y3] does not underline gRPC, or the modules that protoc generates', async (
     'import grpc\nimport stock_pb2\nimport stock_pb2_grpc\nimport stock_pb3\n\ngrpc.insecure_channel("a:1")\n'
   expect(await editor.open('payments/client.py', client)).toEqual([expect.stringContaining('"stock_pb3"')])
 })
+
+it('[Y2] does not ask for the arguments that settings take from the environment', async () => {
+  const config = `from pydantic import BaseModel
+from pydantic_settings import BaseSettings
+
+class Config(BaseSettings):
+    database_url: str
+
+class Order(BaseModel):
+    item: str
+
+config = Config()
+order = Order()
+`
+  expect(await editor.open('payments/config.py', config)).toEqual([expect.stringMatching(/^11: .*"item"/)])
+})

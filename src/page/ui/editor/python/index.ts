@@ -1,3 +1,4 @@
+import { textOf } from '../../../../contract/files.ts'
 import type { LessonStores, Marker } from '../../../stores/index.ts'
 import type { EditorHandle } from '../editor.ts'
 import { monaco, NO_BRACKET_COLOURS } from '../monaco.ts'
@@ -61,7 +62,8 @@ function startPyright(editor: EditorHandle, stores: LessonStores, onChecked: () 
     const path = pathAt(uri)
     if (closing.signal.aborted || path === null) return
     onChecked()
-    const found = diagnostics.filter(isHelpful)
+    const text = textOf(stores.workspace.getState().files, path) ?? ''
+    const found = diagnostics.filter((one) => isHelpful(one, text))
     findings.set(path, found)
     editor.mark('pyright', path, found.map(markerOf))
     errors.set(
