@@ -69,6 +69,22 @@ test('[U42] progress shows how far the learner is and what comes next, and no ze
   await expect(page).toHaveURL(/02-errors$/)
 })
 
+test('[K4] a tab catches up with the progress of another when the learner returns to it', async ({ page, context }) => {
+  await page.goto('./#/progress')
+  await expect(page.getByRole('heading', { name: 'Next: Your first endpoint' })).toBeVisible()
+  const other = await context.newPage()
+  await other.goto('./#/progress')
+  const lessons = [{ lessonId: '01-rest-apis/01-first-endpoint', passed: ['all'], total: 1, points: 5, pointsMax: 11 }]
+  const buffer = Buffer.from(JSON.stringify({ format: 'faultline-progress', version: 1, lessons }))
+  await other.getByLabel('Progress file').setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer })
+  await expect(other.getByText(/^1 of \d+ lessons finished/)).toBeVisible()
+  // Under Playwright, every page believes that it has the focus.
+  await expect(async () => {
+    await page.evaluate(() => dispatchEvent(new Event('focus')))
+    await expect(page.getByText(/^1 of \d+ lessons finished/)).toBeVisible({ timeout: 1000 })
+  }).toPass({ timeout: 15_000 })
+})
+
 test('[U45] the core path hides further study, and is remembered', async ({ page }) => {
   await page.goto('./')
   const further = page.getByRole('link', { name: /Test with dependencies Further study/ })

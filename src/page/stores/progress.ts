@@ -14,6 +14,8 @@ export interface ProgressState {
   /** Why progress is not stored, in words for the learner; '' while it is. */
   problem: string
   load(): Promise<void>
+  /** Takes over what other tabs have stored since. */
+  refresh(): Promise<void>
   /** `work` is called only if every check has passed. */
   record(lessonId: string, verdict: Verdict, work?: () => Promise<PassedWork>): Promise<void>
   /** Marks an exercise in the lesson's text as done. */
@@ -70,6 +72,10 @@ export function createProgress(
         const byLesson = Object.fromEntries((stored ?? []).map((progress) => [progress.lessonId, progress]))
         set({ loaded: true, byLesson: { ...byLesson, ...get().byLesson }, problem })
         await keepSecondHalves(stored ?? [])
+      },
+      async refresh() {
+        for (const stored of await read().catch(() => []))
+          if (JSON.stringify(stored) !== JSON.stringify(get().byLesson[stored.lessonId])) take(stored)
       },
       async record(lessonId, verdict, work) {
         const progress = progressOf(lessonId, verdict)

@@ -57,7 +57,12 @@ function Pages({ Around }: { Around: Around }) {
   useTheme()
   const { progress, hostAddress } = useAppStores()
   const allowed = useSettings((settings) => settings.hosts)
-  useEffect(() => void progress.getState().load(), [progress])
+  useEffect(() => {
+    void progress.getState().load()
+    const refresh = () => void progress.getState().refresh()
+    addEventListener('focus', refresh)
+    return () => removeEventListener('focus', refresh)
+  }, [progress])
   if (hostAddress !== null && !allowed.includes(hostAddress))
     return (
       <Suspense>

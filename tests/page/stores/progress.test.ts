@@ -48,6 +48,13 @@ describe('[K4] progress', () => {
     })
   })
 
+  it('catches up with a lesson that another tab has passed', async () => {
+    const { app, browser, progress } = await open(begun(1))
+    await (await open(null, browser)).app.progress.getState().merge([passed(5)])
+    await app.progress.getState().refresh()
+    expect(progress()).toMatchObject({ passed: ['a'], points: 5 })
+  })
+
   it('from another browser is merged: a pass stays a pass, the better result and all ticks stay', async () => {
     for (const [own, other, expected] of [
       [begun(3), begun(2), { points: 3 }],
