@@ -54,6 +54,8 @@ export interface OwnStanding extends LessonStanding {
   isOpen: boolean
   /** The work that counts has passed, perhaps late, or an instructor has given full points. */
   isPassed: boolean
+  /** Set while the member is sitting this exam. */
+  isSitting?: true
   /** If work that arrived now would be late: by how many days, and the share of its points that it would keep. */
   lateNow: { days: number; credit: number } | null
   /** What the latest regrade has done to the grade, unless later work or a decision has replaced that. */

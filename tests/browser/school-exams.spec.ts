@@ -182,3 +182,27 @@ test('[SC35] [SC37] [SC38] [SC39] [SC76] [SC77] an instructor gives extra time, 
   await expect(assistant.getByRole('button', { name: 'Passed, 14 of 14' })).toBeVisible()
   await expect(assistant.getByRole('button', { name: /Extra|Reopen/ })).toHaveCount(0)
 })
+
+test('[SC19] [SC26] a candidate who has left the page, and the gradebook, are told that the exam runs', async ({
+  browser,
+}) => {
+  const { id, link } = await newClass('Winter')
+  const laptop = await newDevice(browser)
+  await join(laptop, link, 'Candidate')
+  await beginExam(laptop)
+  await laptop.goto('about:blank')
+  await laptop.goto(`${school.origin}/`)
+  await expect(laptop.getByText('Running: continue it')).toBeVisible()
+  await laptop.goto(`${school.origin}/#/lesson/${EXAM}`)
+  await expect(laptop.getByRole('region', { name: 'Your grade and deadline' })).toContainText('your exam is running')
+  await look(laptop, 'left')
+
+  await openExamsTab(owner, id)
+  await owner.getByRole('tab', { name: 'Grades' }).click()
+  await owner.getByRole('button', { name: 'Download the gradebook' }).click()
+  await expect(owner.getByRole('dialog', { name: 'An exam is still running' })).toContainText('1 grade may still')
+  await look(owner, 'still-running')
+
+  await laptop.getByRole('button', { name: 'Continue the exam' }).click()
+  await examRunning(laptop)
+})

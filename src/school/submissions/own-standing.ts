@@ -1,6 +1,7 @@
 import type { OwnStanding } from '../../contract/school-learner.ts'
 import { round } from '../../grading/best-attempt.ts'
 import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
+import { runningSittings } from '../exams/running.ts'
 import { timingOf } from '../grades/standing.ts'
 import { explainedOf, type Explained } from '../grades/standings.ts'
 import type { School } from '../school.ts'
@@ -13,8 +14,10 @@ export async function ownStandings(school: School, class_id: string, user_id: st
     .where((is) => is.and({ class_id, user_id, kind: 'regrade' }))
     .orderBy('id', 'desc')
     .execute()
+  const running = (await runningSittings(school, class_id)).filter((one) => one.user_id === user_id)
   return (await explainedOf(school, class_id, user_id)).map((explained) => {
     const own = ownStanding(explained, school.now())
+    if (running.some(({ lesson }) => lesson === own.lesson)) own.isSitting = true
     const last = regrades.find(({ lesson }) => lesson === own.lesson)
     if (last === undefined || own.isOverridden || own.isExcused || (own.handedIn ?? 0) > last.at.getTime()) return own
     return { ...own, regrade: { at: last.at.getTime(), text: last.text } }

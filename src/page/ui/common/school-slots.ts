@@ -19,6 +19,8 @@ export interface SchoolSlots {
   /** In a lesson. */
   handIn?: ReactNode
   rules?: ReactNode
+  /** The learner has begun this exam, and it has not ended. */
+  isSitting?: boolean
   aboutCheck?: string | undefined
 }
 

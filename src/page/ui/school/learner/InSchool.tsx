@@ -75,6 +75,7 @@ function WithStandings({
   const slots: SchoolSlots = {
     handIn: <HandIn />,
     rules: isLearner && <LessonRules />,
+    isSitting: standings?.some((one) => one.lesson === lesson && one.isSitting) ?? false,
     aboutCheck: isReported ? ABOUT_CHECK : undefined,
     whatIsSent: whatIsSent({ isSignedIn: stores.schoolWork !== undefined, isLearner }),
     ...(isOfficial && {

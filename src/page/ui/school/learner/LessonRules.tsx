@@ -34,8 +34,9 @@ export function LessonRules() {
           <Link href={`/school/grades/${present.id}`}>{present.name}</Link>
           {standing && (
             <>
-              : <b>{stateText(standing)}.</b> {standing.regrade && `${standing.regrade.text} `}
-              {rulesText(standing)}
+              : <b>{standing.isSitting ? 'your exam is running' : stateText(standing)}.</b>{' '}
+              {standing.regrade && `${standing.regrade.text} `}
+              {standing.isSitting ? 'Its clock does not wait for you.' : rulesText(standing)}
               {isBeforeCheck &&
                 canImprove(standing) &&
                 handsInByItself(present, standing) &&

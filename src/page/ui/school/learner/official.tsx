@@ -50,15 +50,17 @@ export function marksOf(
     const hasGrade = own.points !== null || own.isExcused
     return {
       share: (own.points ?? 0) / own.pointsMax,
-      words: own.isPassed
-        ? 'Passed'
-        : hasGrade
-          ? 'Graded'
-          : own.waiting > 0
-            ? 'Handed in'
-            : id in checked
-              ? 'Begun'
-              : 'Not started',
+      words: own.isSitting
+        ? 'Running'
+        : own.isPassed
+          ? 'Passed'
+          : hasGrade
+            ? 'Graded'
+            : own.waiting > 0
+              ? 'Handed in'
+              : id in checked
+                ? 'Begun'
+                : 'Not started',
       points: hasGrade ? gradeText(own) : countText(own.pointsMax, 'point'),
       note: <Note standing={own} isUnsent={unsent.includes(own)} />,
     }
@@ -69,7 +71,9 @@ export function marksOf(
 function Note({ standing, isUnsent }: { standing: OwnStanding; isUnsent: boolean }) {
   const { isOpen, waiting, isLate, isExcused, isOverridden, submissions } = standing
   const date = !isOpen || canImprove(standing) ? dateText(standing) : ''
-  const badge = isUnsent ? (
+  const badge = standing.isSitting ? (
+    <Badge meaning="degraded">Running: continue it</Badge>
+  ) : isUnsent ? (
     <Badge meaning="degraded">
       {submissions.length === 0 ? 'Passed, not handed in' : 'Passed since you handed in'}
     </Badge>

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import type { ExamRoll } from '../../../../../contract/school-exams.ts'
 import type { ClassOverview } from '../../../../../contract/school-teach.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Dialog } from '../../../design/Dialog.tsx'
@@ -13,30 +14,41 @@ import { useClass } from '../use-class.ts'
 export function Downloads() {
   const [school, download, { path }] = [useSchool(), useDownload(), useClass()]
   const [waiting, setWaiting] = useState(0)
+  const [sitting, setSitting] = useState(0)
   const gradebook = () => download(`${path}/gradebook.csv`, 'gradebook.csv')
   // The overview that the page has may be from before the deadline.
   const unlessWaiting = async () => {
     const { lessons } = await school.request<ClassOverview>('GET', `${path}/overview`)
     const count = lessons.reduce((sum, lesson) => sum + lesson.waiting, 0)
-    if (count > 0) setWaiting(count)
-    else await gradebook()
+    const rolls = await school.request<ExamRoll[]>('GET', `${path}/candidates`)
+    const sittings = rolls.flatMap(({ candidates }) => candidates.flatMap((one) => one.sittings))
+    const running = sittings.filter(({ ending }) => ending === null).length
+    setWaiting(count)
+    setSitting(running)
+    if (count + running === 0) await gradebook()
+  }
+  const close = () => {
+    setWaiting(0)
+    setSitting(0)
   }
   return (
     <div className={styles.end}>
       <DownloadButton onPress={unlessWaiting}>Download the gradebook</DownloadButton>
       <DownloadButton onPress={() => download(`${path}/work.tar.gz`, 'work.tar.gz')}>Download all work</DownloadButton>
-      {waiting > 0 && (
-        <Dialog title="Work is waiting for the grader" isOpen onClose={() => setWaiting(0)}>
+      {waiting + sitting > 0 && (
+        <Dialog
+          title={sitting > 0 ? 'An exam is still running' : 'Work is waiting for the grader'}
+          isOpen
+          onClose={close}
+        >
           <div className={styles.stack}>
             <p>
-              {plural(waiting, 'grade')} may still change. For final grades, download the gradebook again later. Until
-              then, its last column says whose work is waiting.
+              {plural(waiting + sitting, 'grade')} may still change. For final grades, download the gradebook again
+              later. Until then,{' '}
+              {sitting > 0 ? 'its last column says who is still sitting' : 'its last column says whose work is waiting'}
+              .
             </p>
-            <Form
-              button="Download it anyway"
-              isPrimary
-              onSubmit={() => gradebook().then(() => closeDialog(() => setWaiting(0)))}
-            />
+            <Form button="Download it anyway" isPrimary onSubmit={() => gradebook().then(() => closeDialog(close))} />
           </div>
         </Dialog>
       )}
