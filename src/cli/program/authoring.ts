@@ -41,7 +41,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .option('--learner', 'show what a learner with the starter reads')
     .option(
       '--fix',
-      'write into each mutant.yaml which checks the mutant fails, and archive the edition of a drill or an exam',
+      'write which checks each mutant fails and which are guards, and archive the edition of a drill or an exam',
     )
     .option('--to-diffs', "first rewrite the mutants' whole files as diffs against the solution")
     .option('-k, --only <expr>', 'run only the checks that match, as with pytest -k')

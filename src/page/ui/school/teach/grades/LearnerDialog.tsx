@@ -69,7 +69,7 @@ function Grade({ standing, written }: LearnerInLesson) {
         {listed(
           due === null ? 'No deadline' : `Due ${timeText(due)}`,
           attemptsAllowed === null
-            ? plural(attempts, 'attempt')
+            ? `${plural(attempts, 'attempt')} used`
             : `${plural(attempts, 'attempt')} of ${attemptsAllowed} allowed`,
         )}
       </p>
