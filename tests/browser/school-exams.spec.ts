@@ -108,6 +108,31 @@ test('[SC33] [SC34] [SC36] an exam outlasts a lost connection, a reload and a ch
   await expect(laptop.getByText('Your instructor has replaced this result')).toContainText('9 of 14 points')
 })
 
+test('[SC19] [SC26] a candidate who has left the page, and the gradebook, are told that the exam runs', async ({
+  browser,
+}) => {
+  const { id, link } = await newClass('Winter')
+  const laptop = await newDevice(browser)
+  await join(laptop, link, 'Candidate')
+  await beginExam(laptop)
+  await laptop.goto('about:blank')
+  await laptop.goto(`${school.origin}/`)
+  await expect(laptop.getByText('Running: continue it')).toBeVisible()
+  await laptop.goto(`${school.origin}/#/lesson/${EXAM}`)
+  await expect(laptop.getByRole('region', { name: 'Your grade and deadline' })).toContainText('your exam is running')
+  await look(laptop, 'left')
+
+  await openExamsTab(owner, id)
+  await owner.getByRole('tab', { name: 'Grades' }).click()
+  await owner.getByRole('button', { name: 'Download the gradebook' }).click()
+  await expect(owner.getByRole('dialog', { name: 'An exam is still running' })).toContainText('1 grade may still')
+  await look(owner, 'still-running')
+
+  await laptop.getByRole('button', { name: 'Continue the exam' }).click()
+  await examRunning(laptop)
+  await laptop.context().close()
+})
+
 test('[SC35] [SC37] [SC38] [SC39] [SC76] [SC77] an instructor gives extra time, follows a sitting and reopens it', async ({
   browser,
 }) => {
@@ -181,28 +206,4 @@ test('[SC35] [SC37] [SC38] [SC39] [SC76] [SC77] an instructor gives extra time, 
   await openExamsTab(assistant, id)
   await expect(assistant.getByRole('button', { name: 'Passed, 14 of 14' })).toBeVisible()
   await expect(assistant.getByRole('button', { name: /Extra|Reopen/ })).toHaveCount(0)
-})
-
-test('[SC19] [SC26] a candidate who has left the page, and the gradebook, are told that the exam runs', async ({
-  browser,
-}) => {
-  const { id, link } = await newClass('Winter')
-  const laptop = await newDevice(browser)
-  await join(laptop, link, 'Candidate')
-  await beginExam(laptop)
-  await laptop.goto('about:blank')
-  await laptop.goto(`${school.origin}/`)
-  await expect(laptop.getByText('Running: continue it')).toBeVisible()
-  await laptop.goto(`${school.origin}/#/lesson/${EXAM}`)
-  await expect(laptop.getByRole('region', { name: 'Your grade and deadline' })).toContainText('your exam is running')
-  await look(laptop, 'left')
-
-  await openExamsTab(owner, id)
-  await owner.getByRole('tab', { name: 'Grades' }).click()
-  await owner.getByRole('button', { name: 'Download the gradebook' }).click()
-  await expect(owner.getByRole('dialog', { name: 'An exam is still running' })).toContainText('1 grade may still')
-  await look(owner, 'still-running')
-
-  await laptop.getByRole('button', { name: 'Continue the exam' }).click()
-  await examRunning(laptop)
 })
