@@ -1,5 +1,3 @@
-import type { ChecksState } from './checks.ts'
-
 /** The state of the checks before the first run. The first page needs it without the store that runs them. */
 export const UNCHECKED = {
   status: 'idle',
@@ -12,6 +10,6 @@ export const UNCHECKED = {
   stale: false,
   putBack: [],
   request: null,
-  logs: new Map(),
-  pointsOfNoReturn: new Map(),
-} as const satisfies Partial<ChecksState>
+  logs: new Map<string, never>(),
+  pointsOfNoReturn: new Map<string, never>(),
+} as const
