@@ -108,7 +108,7 @@ test('[SC33] [SC34] [SC36] an exam outlasts a lost connection, a reload and a ch
   await expect(laptop.getByText('Your instructor has replaced this result')).toContainText('9 of 14 points')
 })
 
-test('[SC19] [SC26] a candidate who has left the page, and the gradebook, are told that the exam runs', async ({
+test('[SC19] [SC26] a candidate who has left, and whoever exports grades, are told that the exam runs', async ({
   browser,
 }) => {
   const { id, link } = await newClass('Winter')

@@ -39,15 +39,11 @@ it('[SC30] counts an attempt when it begins, once, and up to the limit of the cl
   expect((await test.send(who, 'POST', `/api/classes/${classId}/sittings`, { lesson: LESSON })).status).toBe(422)
 })
 
-it('[SC19] [SC26] tells the candidate and the gradebook of a sitting while it runs', async () => {
-  const { instructor, path, tell, standing } = await candidate(test)
-  const gradebook = async () => (await test.send(instructor, 'GET', `${path}/gradebook.csv`)).text()
+it('[SC19] tells the candidate of their sitting while it runs', async () => {
+  const { tell, standing } = await candidate(test)
   expect(await standing()).toMatchObject({ isSitting: true })
-  expect(await gradebook()).toContain(`,Still sitting\r\n`)
-  expect((await gradebook()).trimEnd().split(',').at(-1)).toBe((await standing()).title)
   await tell(1, { isHandedIn: true })
   expect(await standing()).not.toHaveProperty('isSitting')
-  expect(await gradebook()).not.toContain('Still sitting')
 })
 
 it('[SC30] lets nobody else reach a sitting, nor its candidate through another class', async () => {

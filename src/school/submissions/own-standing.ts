@@ -1,7 +1,6 @@
 import type { OwnStanding } from '../../contract/school-learner.ts'
 import { round } from '../../grading/best-attempt.ts'
 import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
-import { runningSittings } from '../exams/running.ts'
 import { timingOf } from '../grades/standing.ts'
 import { explainedOf, type Explained } from '../grades/standings.ts'
 import type { School } from '../school.ts'
@@ -14,7 +13,13 @@ export async function ownStandings(school: School, class_id: string, user_id: st
     .where((is) => is.and({ class_id, user_id, kind: 'regrade' }))
     .orderBy('id', 'desc')
     .execute()
-  const running = (await runningSittings(school, class_id)).filter((one) => one.user_id === user_id)
+  const running = await school.db
+    .selectFrom('sittings')
+    .select('lesson')
+    .where((is) => is.and({ class_id, user_id }))
+    .where('ending', 'is', null)
+    .where('ends_at', '>', new Date(school.now()))
+    .execute()
   return (await explainedOf(school, class_id, user_id)).map((explained) => {
     const own = ownStanding(explained, school.now())
     if (running.some(({ lesson }) => lesson === own.lesson)) own.isSitting = true

@@ -44,9 +44,10 @@ export function Downloads() {
           <div className={styles.stack}>
             <p>
               {plural(waiting + sitting, 'grade')} may still change. For final grades, download the gradebook again
-              later. Until then,{' '}
-              {sitting > 0 ? 'its last column says who is still sitting' : 'its last column says whose work is waiting'}
-              .
+              later.
+              {sitting > 0 &&
+                ' Until then, a running sitting counts for nothing. The Exams tab says who is still sitting.'}
+              {waiting > 0 && ' The last column says whose work is waiting.'}
             </p>
             <Form button="Download it anyway" isPrimary onSubmit={() => gradebook().then(() => closeDialog(close))} />
           </div>
