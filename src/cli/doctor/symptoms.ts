@@ -8,6 +8,7 @@ import { differenceIn, sentence } from '../../lab/doctor/examine.ts'
 import { listed } from '../../lab/problems.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { migrationOf, NO_TABLE } from '../output/migrations.ts'
+import { insteadOfLocalhost, wrongPorts } from './addresses.ts'
 import type { Probe } from './probes.ts'
 
 export interface Trial {
@@ -37,6 +38,8 @@ interface Seen {
   problems: Map<string, EventOf<'problem'>>
   /** Host names that it has tried in vain. */
   unknownHosts: Set<string>
+  /** Ports of its own container that have refused it. */
+  refusedLocally: Set<number>
   lastLine: string
   lastError: string
   /** In a cluster: the pods that are neither ready nor done, each with its status. */
@@ -109,6 +112,7 @@ export class Symptoms {
         everPorts: new Set(),
         problems: new Map(),
         unknownHosts: new Set(),
+        refusedLocally: new Set(),
         lastLine: '',
         lastError: '',
         waiting: new Map(),
@@ -151,13 +155,18 @@ export class Symptoms {
       const failure = failureOf(service, seen)
       return { service, seen, failure, hidden: failure === null ? this.#hidden(service, seen) : null }
     })
+    const listening = new Map(all.map(({ service, seen }) => [service, seen.everPorts]))
     const routes = routesOf(this.#files, this.#lab)
     // A service that never started is a consequence, so it comes after its cause.
     const causesFirst = all.toSorted((a, b) => Number(b.seen.isStarted) - Number(a.seen.isStarted))
     const findings = causesFirst.flatMap(({ service, seen, failure, hidden }): Finding[] => {
       const problems = [...seen.problems.values()].filter(({ code }) => !hidden || code !== 'host')
       const cause = failure === null ? undefined : problems.pop()
-      const others = [...problems.map((one) => this.#findingOf(service, one)), ...this.#unknownHosts(service, seen)]
+      const others = [
+        ...wrongPorts(service, listening, this.#files),
+        ...problems.map((one) => this.#findingOf(service, one)),
+        ...this.#unknownHosts(service, seen),
+      ]
       if (failure === null) return hidden ? [hidden, ...others] : others
       const absent = this.#refused.filter((name) => seen.unknownHosts.has(name))
       const wrongPort =
@@ -168,7 +177,10 @@ export class Symptoms {
       const printed = seen.lastError || seen.lastLine
       const said = (serverOf(service) && printed) || seen.exit?.detail || printed
       const detail = (seen.exit?.code ? undefined : seen.warning) ?? seen.unhealthy ?? cause?.message ?? said
-      const step = this.#stepFor(service, `${detail} ${seen.lastError}`) ?? this.#gapFor(service, seen, cause)
+      const step =
+        insteadOfLocalhost(service, seen.refusedLocally, listening) ??
+        this.#stepFor(service, `${detail} ${seen.lastError}`) ??
+        this.#gapFor(service, seen, cause)
       return [
         {
           kind: 'blocker',
@@ -328,6 +340,7 @@ function record(event: LabEvent, seen: Seen): void {
     seen.unknownHosts.add(event.name)
   else if (event.kind === 'net.refused' && OUTSIDE_HOST.test(event.to) && seen.unknownHosts.size < MOST_PROBLEMS)
     seen.unknownHosts.add(event.to)
+  else if (event.kind === 'net.refused' && event.from === event.to) seen.refusedLocally.add(event.port)
   else if (event.kind === 'problem') {
     seen.problems.delete(event.message)
     seen.problems.set(event.message, event)

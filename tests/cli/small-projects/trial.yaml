@@ -38,6 +38,24 @@ projects:
     command: [doctor, ., --for, 3s]
     code: 1
     prints: ['`prices` listens only on 127.0.0.1, so calls to prices:8000 are refused', '`worker` worked']
+  notices a wrong port in a URL, and localhost in place of a service:
+    files:
+      compose.yaml: |
+        services:
+          prices: {build: ., command: uvicorn main:app --host 0.0.0.0, ports: ["8001:8000"]}
+          shop:
+            build: .
+            command: python shop.py
+            environment: {PRICES_URL: "http://prices:8001", RIGHT_URL: "http://prices:8000", UNREAD_URL: "http://prices:1"}
+          local: {build: ., command: python local.py}
+      shop.py: "import os\nos.environ['PRICES_URL'], os.environ['RIGHT_URL']\n"
+      local.py: "import socket\nsocket.create_connection(('localhost', 8000))\n"
+    command: [doctor, ., --for, 3s]
+    code: 1
+    prints:
+      - '`PRICES_URL` sends `shop` to prices:8001, but `prices` listens on port 8000'
+      - 'To reach `prices`, connect to prices:8000'
+      - '2 blockers'
   takes set-up steps, and a worker that has recovered:
     files:
       compose.yaml: |
