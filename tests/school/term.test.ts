@@ -46,6 +46,9 @@ async function compareInstructorsView(term: Term): Promise<void> {
   expect(page.rows.map(({ deleted }) => deleted !== null)).toEqual(rows.map(({ student }) => student.isDeleted))
 
   const overview = await term.json<ClassOverview>(owner, 'GET', `${term.path}/overview`)
+  const finished = overview.attention.find(({ kind }) => kind === 'certificate')?.learners ?? []
+  for (const { student } of rows.filter((row) => finished.some(({ name }) => name === row.student.name)))
+    expect(lessons.filter((lesson) => lesson.isServed && !gradeOf(student, lesson).passes)).toEqual([])
   for (const lesson of counting)
     expect(overview.lessons.find((one) => one.lesson === lesson.id)).toMatchObject({
       pointsMax: maximumOf(lesson),

@@ -146,12 +146,12 @@ async function ofPeople({ db, course, now }: School, classId: string, { rows }: 
   const absent = Number(places) - learners.filter(({ entry }) => entry !== null).length
   const deleted = learners.filter((one) => (one.deleted ?? 0) > now() - NEWS)
   const required = new Set(requiredOf([...course.lessons.values()].map(({ lesson }) => lesson)).map(({ id }) => id))
-  const finished = (holds_certificate ? rows : []).filter(({ standings }) =>
+  const finished = (holds_certificate ? rows : []).filter(({ standings, facts }) =>
     standings.every(
-      ({ lesson, points, pointsMax, best }) =>
+      ({ lesson, points, pointsMax, best, isOverridden }) =>
         !required.has(lesson) ||
         (points ?? -1) >= pointsMax ||
-        (best !== null && course.lessons.get(lesson)!.lesson.sitting),
+        (!isOverridden && facts.get(lesson)?.handIns.find(({ id }) => id === best)?.summary?.sitting?.passed),
     ),
   )
   return [
