@@ -103,9 +103,10 @@ describe('[U7] a lesson', () => {
   })
   it('[U45] has core lessons as neighbours on the core path', () => {
     const marked = cards.map((one) => (one.id === 'b' ? { ...one, isFurther: true as const } : one))
-    expect(placeOf(marked, 'a', true)?.next?.id).toBe('c')
-    expect(placeOf(marked, 'c', true)?.previous?.id).toBe('a')
-    expect(placeOf(marked, 'b', true)).toMatchObject({ previous: { id: 'a' }, next: { id: 'c' } })
+    const onCorePath = (id: string) => placeOf(marked, id, pathThrough(marked, {}, true, id))
+    expect(onCorePath('a')?.next?.id).toBe('c')
+    expect(onCorePath('c')?.previous?.id).toBe('a')
+    expect(onCorePath('b')).toMatchObject({ previous: { id: 'a' }, next: { id: 'c' } })
   })
   it('leads on to the next one, from the last to one that was left out, and then nowhere', () => {
     expect(onwardFrom(cards, 'a', {})?.id).toBe('b')

@@ -48,11 +48,11 @@ export function placeText(cards: readonly LessonCard[], id: string, corePath?: b
 }
 
 /**
- * Returns a lesson's place in the course; null if it is not in the course, such as a folder. With `corePath`, its
- * neighbours are core lessons.
+ * Returns a lesson's place in the course; null if it is not in the course, such as a folder. Its neighbours are
+ * those on `path`.
  */
-export function placeOf(cards: readonly LessonCard[], id: string, corePath = false): LessonPosition | null {
-  const ordered = inOrder(cards).filter((card) => card.id === id || !(corePath && card.isFurther))
+export function placeOf(cards: readonly LessonCard[], id: string, path = cards): LessonPosition | null {
+  const ordered = inOrder(path)
   const at = ordered.findIndex((card) => card.id === id)
   const part = groupByPart(cards).find((one) => one.id === ordered[at]?.part.id)
   if (part === undefined) return null

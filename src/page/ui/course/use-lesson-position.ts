@@ -1,9 +1,11 @@
 import { useMemo } from 'react'
-import { useAppStores, useSettings } from '../../stores/index.ts'
+import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
 import { placeOf, type LessonPosition } from './lesson-position.ts'
+import { pathThrough } from './next-lesson.ts'
 
 export function useLessonPosition(id: string): LessonPosition | null {
   const { cards } = useAppStores()
   const corePath = useSettings((settings) => settings.corePath)
-  return useMemo(() => placeOf(cards, id, corePath), [cards, id, corePath])
+  const byLesson = useProgress((progress) => progress.byLesson)
+  return useMemo(() => placeOf(cards, id, pathThrough(cards, byLesson, corePath, id)), [cards, id, corePath, byLesson])
 }

@@ -1,10 +1,12 @@
 import type { AppStores, LessonStores } from '../../../stores/index.ts'
 import { groupByPart, placeOf } from '../lesson-position.ts'
+import { pathThrough } from '../next-lesson.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 
 /** Commands that open the lessons before and after this one. */
 export function courseCommands(app: AppStores, { lesson }: LessonStores, page: PageActions): Command[] {
-  const place = placeOf(app.cards, lesson.id, app.settings.getState().corePath)
+  const path = pathThrough(app.cards, app.progress.getState().byLesson, app.settings.getState().corePath, lesson.id)
+  const place = placeOf(app.cards, lesson.id, path)
   if (place === null) return []
   return [
     {
