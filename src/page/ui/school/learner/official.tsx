@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { createStore } from 'zustand/vanilla'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { countText } from '../../../../views/reducers/index.ts'
@@ -47,41 +48,42 @@ export function marksOf(
   const markOf = ({ id, points }: LessonCard): LessonMark => {
     const own = standings.find(({ lesson }) => lesson === id)
     if (own === undefined) return { share: 0, words: 'Grade not known', points: countText(points, 'point'), note: null }
-    const hasGrade = own.points !== null || own.isExcused
     return {
       share: (own.points ?? 0) / own.pointsMax,
-      words: own.isSitting
-        ? 'Running'
-        : own.isPassed
-          ? 'Passed'
-          : hasGrade
-            ? 'Graded'
-            : own.waiting > 0
-              ? 'Handed in'
-              : id in checked
-                ? 'Begun'
-                : 'Not started',
-      points: hasGrade ? gradeText(own) : countText(own.pointsMax, 'point'),
+      words: stateOf(own, id in checked),
+      points: hasGrade(own) ? gradeText(own) : countText(own.pointsMax, 'point'),
       note: <Note standing={own} isUnsent={unsent.includes(own)} />,
     }
   }
   return Object.fromEntries(cards.map((card) => [card.id, markOf(card)]))
 }
 
+const hasGrade = ({ points, isExcused }: OwnStanding): boolean => points !== null || isExcused
+
+function stateOf(standing: OwnStanding, isChecked: boolean): string {
+  if (standing.isSitting) return 'Running'
+  if (standing.isPassed) return 'Passed'
+  if (hasGrade(standing)) return 'Graded'
+  if (standing.waiting > 0) return 'Handed in'
+  return isChecked ? 'Begun' : 'Not started'
+}
+
+function badgeOf(standing: OwnStanding, isUnsent: boolean): ReactNode {
+  const { isSitting, waiting, isLate, isExcused, isOverridden, submissions } = standing
+  if (isSitting) return <Badge meaning="degraded">Running: continue it</Badge>
+  if (isUnsent)
+    return (
+      <Badge meaning="degraded">
+        {submissions.length === 0 ? 'Passed, not handed in' : 'Passed since you handed in'}
+      </Badge>
+    )
+  if (waiting > 0) return <Badge>Waiting for its grade</Badge>
+  return isLate && !isExcused && !isOverridden && <Badge>Handed in late</Badge>
+}
+
 function Note({ standing, isUnsent }: { standing: OwnStanding; isUnsent: boolean }) {
-  const { isOpen, waiting, isLate, isExcused, isOverridden, submissions } = standing
-  const date = !isOpen || canImprove(standing) ? dateText(standing) : ''
-  const badge = standing.isSitting ? (
-    <Badge meaning="degraded">Running: continue it</Badge>
-  ) : isUnsent ? (
-    <Badge meaning="degraded">
-      {submissions.length === 0 ? 'Passed, not handed in' : 'Passed since you handed in'}
-    </Badge>
-  ) : waiting > 0 ? (
-    <Badge>Waiting for its grade</Badge>
-  ) : (
-    isLate && !isExcused && !isOverridden && <Badge>Handed in late</Badge>
-  )
+  const date = !standing.isOpen || canImprove(standing) ? dateText(standing) : ''
+  const badge = badgeOf(standing, isUnsent)
   if (!badge && date === '') return null
   return (
     <span className={styles.note}>

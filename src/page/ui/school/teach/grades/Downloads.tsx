@@ -10,27 +10,28 @@ import { DownloadButton, useDownload } from '../controls.tsx'
 import styles from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 
+const NONE_PENDING = { waiting: 0, sitting: 0 }
+
 /** [SC26, SC62] */
 export function Downloads() {
   const [school, download, { path }] = [useSchool(), useDownload(), useClass()]
-  const [waiting, setWaiting] = useState(0)
-  const [sitting, setSitting] = useState(0)
+  const [{ waiting, sitting }, setPending] = useState(NONE_PENDING)
   const gradebook = () => download(`${path}/gradebook.csv`, 'gradebook.csv')
   // The overview that the page has may be from before the deadline.
   const unlessWaiting = async () => {
-    const { lessons } = await school.request<ClassOverview>('GET', `${path}/overview`)
-    const count = lessons.reduce((sum, lesson) => sum + lesson.waiting, 0)
-    const rolls = await school.request<ExamRoll[]>('GET', `${path}/candidates`)
+    const [{ lessons }, rolls] = await Promise.all([
+      school.request<ClassOverview>('GET', `${path}/overview`),
+      school.request<ExamRoll[]>('GET', `${path}/candidates`),
+    ])
     const sittings = rolls.flatMap(({ candidates }) => candidates.flatMap((one) => one.sittings))
-    const running = sittings.filter(({ ending }) => ending === null).length
-    setWaiting(count)
-    setSitting(running)
-    if (count + running === 0) await gradebook()
+    const pending = {
+      waiting: lessons.reduce((sum, lesson) => sum + lesson.waiting, 0),
+      sitting: sittings.filter(({ ending }) => ending === null).length,
+    }
+    setPending(pending)
+    if (pending.waiting + pending.sitting === 0) await gradebook()
   }
-  const close = () => {
-    setWaiting(0)
-    setSitting(0)
-  }
+  const close = () => setPending(NONE_PENDING)
   return (
     <div className={styles.end}>
       <DownloadButton onPress={unlessWaiting}>Download the gradebook</DownloadButton>
