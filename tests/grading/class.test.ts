@@ -36,6 +36,13 @@ afterAll(() => {
 })
 
 describe('[G8] a class of two hundred', () => {
+  it.each([70, 140])('is graded while it hands in: %i so far', async (count) => {
+    writeClass(at('class'), handedIn.slice(0, count))
+    await gradeClass(at('class'), at('whole'))
+    const { results, ungraded } = resultsIn('whole')
+    expect([...results, ...ungraded]).toHaveLength(count)
+  })
+
   it('gets what it has earned, whatever it tries', async () => {
     expect(HOSTILE.filter(({ tries }) => !handedIn.some(({ kind }) => kind === tries))).toEqual([])
     writeClass(at('class'), handedIn)
