@@ -11,7 +11,7 @@ const FIRST = 'lessons/01-rest-apis/01-first-endpoint'
 export const bench: Bench<{ only: string[]; edited: string }> = {
   name: 'course',
   measures: '`faultline check` on the whole course, after a change to the checks of one lesson',
-  against: 'the same command before that, with nothing in the cache',
+  against: 'the same command before that, with --no-cache',
   unit: 's',
   better: 'less',
   budget: { text: '1.5 GB a sandbox', met: (line) => Number(line['sandbox_mb']) <= 1500 },
@@ -24,9 +24,11 @@ export const bench: Bench<{ only: string[]; edited: string }> = {
     try {
       for (const name of ['lessons', 'sandbox-templates'])
         fs.cpSync(path.join(ROOT, name), path.join(copy, name), { recursive: true })
-      const all = await check(copy, only)
+      const all = await check(copy, ['--no-cache', ...only])
       const unchanged = await check(copy, only)
-      for (const file of fs.globSync(path.join(copy, edited, 'checks/*.py'))) fs.appendFileSync(file, '\n# changed\n')
+      // The cache outlives the copy, so the edit must differ from that of an earlier run.
+      const edit = `\n# changed in ${path.basename(copy)}\n`
+      for (const file of fs.globSync(path.join(copy, edited, 'checks/*.py'))) fs.appendFileSync(file, edit)
       const changed = await check(copy, only)
       return {
         ours: [changed.wallS],
@@ -39,8 +41,8 @@ export const bench: Bench<{ only: string[]; edited: string }> = {
   },
 }
 
-async function check(course: string, only: string[]): Promise<Taken> {
-  const taken = await take(course, ['check', ...only])
+async function check(course: string, args: string[]): Promise<Taken> {
+  const taken = await take(course, ['check', ...args])
   if (taken.code !== 0) throw new Error(`the course does not pass:\n${taken.output}`)
   return taken
 }

@@ -87,7 +87,7 @@ function table(lines: Line[]): string {
   const took = (line: Line, size: string, s: unknown): string =>
     line[size] === undefined
       ? ''
-      : `${String(line[size])}: ${(s as number).toFixed(1)} s, ${Math.round(line[`${size}_mb`] as number)} MB`
+      : `${String(line[size])}: ${(s as number).toFixed(1)} s, ${Math.round(line[`${size}_mb`] as number).toLocaleString('en-US')} MB`
   const beyond = (line: Line): string =>
     line['past'] === undefined
       ? ''

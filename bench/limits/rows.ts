@@ -89,7 +89,7 @@ export const ROWS: Row[] = [
       ...Object.fromEntries(items(count, (i) => [`s${i}/main.py`, `${APP}print("done ${i} of")\n`])),
     }),
     done: /done 2 of/,
-    past: /50 services at most/,
+    past: /at most 50 services/,
   },
   {
     name: 'volume',

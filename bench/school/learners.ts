@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { textsOf } from '../../src/contract/files.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
+import type { Saved, WorkChanges } from '../../src/contract/school-learner.ts'
 import type { LessonStanding, Submission } from '../../src/contract/school.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { diceOf } from '../../tools/grading/dice.ts'
@@ -54,9 +55,16 @@ export class Learners {
     const follows = this.#revisions.get(token) ?? 0
     const value = { version: { bench: follows + 1 }, diff: randomBytes(DRAFT_BYTES).toString('base64') }
     const { status, body } = await this.#send(token, 'PUT', `/api/drafts/${this.#lesson.id}`, { follows, value })
-    // 409: the draft was saved, but a kill took the response.
     if (status !== 200 && status !== 409) throw new Error(`a draft was refused: ${status} ${JSON.stringify(body)}`)
-    this.#revisions.set(token, status === 200 ? (body as { revision: number }).revision : follows + 1)
+    this.#revisions.set(token, status === 200 ? (body as Saved).revision : await this.#revisionOf(token, value.diff))
+  }
+
+  /** A save is refused if it had succeeded, but a kill took the response. Any other cause is a lost draft. */
+  async #revisionOf(token: string, diff: string): Promise<number> {
+    const { body } = await this.#send(token, 'POST', '/api/account/changes', { drafts: {}, progress: {} })
+    const [stored] = (body as WorkChanges).drafts
+    if (stored?.value?.diff !== diff) throw new Error('an acknowledged draft was lost')
+    return stored.revision
   }
 
   /** Everybody reports one run of Check within `ms`. */
