@@ -108,6 +108,12 @@ describe('[U7] a lesson', () => {
     expect(onCorePath('c')?.previous?.id).toBe('a')
     expect(onCorePath('b')).toMatchObject({ previous: { id: 'a' }, next: { id: 'c' } })
   })
+  it('[D26] has no neighbour that the test of its part has taken off the path', () => {
+    const tested = cards.map((one) => (one.id === 'b' ? { ...one, testsOut: true as const } : one))
+    const before = (byLesson: ReturnType<typeof done>) =>
+      placeOf(tested, 'b', pathThrough(tested, byLesson, false, 'b'))?.previous?.id
+    expect([before({}), before(done('b'))]).toEqual(['a', undefined])
+  })
   it('leads on to the next one, from the last to one that was left out, and then nowhere', () => {
     expect(onwardFrom(cards, 'a', {})?.id).toBe('b')
     expect(onwardFrom(cards, 'c', done('a'))?.id).toBe('b')
