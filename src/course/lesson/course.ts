@@ -75,7 +75,10 @@ export function readCourse(courseDir: string): Course {
   const pathOf = (lessons: CourseLesson[]): CorePath => corePathOf(settings, lessons, lineOf, misnamed)
   if (settings.parts === undefined) {
     if (settings.drafts) fatal.push({ ...DRAFTS_ALONE, line: lineOf('drafts') })
-    const lessons = own.lessons.map((id) => byItsFolder(course, join(folder, id)))
+    const lessons = [...Map.groupBy(own.lessons, (id) => dirname(id))].flatMap(([part, ids]) => {
+      const placeOf = placesByFolder(course, join(folder, part))
+      return ids.map((id) => placeOf(join(folder, id)))
+    })
     return { ...course, lessons, ...pathOf(lessons), parts: [], problems: [...fatal, ...misnamed], fatal }
   }
   const { parts, problems, omissions } = outlineOf(settings, available, lineOf)
@@ -117,17 +120,23 @@ const DRAFTS_ALONE = {
 
 /** The lesson in a folder, with its place in the course. One that the course leaves out gets that of its folder. */
 export const lessonIn = (course: Course, folder: string): CourseLesson =>
-  course.lessons.find((one) => resolve(one.folder) === resolve(folder)) ?? byItsFolder(course, folder)
+  course.lessons.find((one) => resolve(one.folder) === resolve(folder)) ??
+  placesByFolder(course, dirname(resolve(folder)))(folder)
 
-function byItsFolder(course: Pick<Course, 'folder' | 'isListed'>, folder: string): CourseLesson {
-  const [name, partFolder] = [basename(resolve(folder)), dirname(resolve(folder))]
+/** Reads the order of the parts, and of one part's lessons. Returns a function that places a lesson of that part. */
+function placesByFolder(course: Pick<Course, 'folder' | 'isListed'>, dir: string): (folder: string) => CourseLesson {
+  const partFolder = resolve(dir)
   const id = basename(partFolder)
   const module = course.isListed ? moduleOf(course.folder, id, true) : join(partFolder, 'module.yaml')
   // A part that has moved takes the number of the folder whose place it has.
   const root = dirname(partFolder)
   const part = { id, order: orderOf(foldersIn(root)[partsOfCourse(root).indexOf(id)] ?? id), module }
-  const order = listedOrder(partFolder) ? lessonsOfPart(partFolder).indexOf(name) + 1 : orderOf(name)
-  return { id: `${id}/${name}`, isBuiltIn: false, folder, order, part }
+  const listed = listedOrder(partFolder) && lessonsOfPart(partFolder)
+  return (folder) => {
+    const name = basename(resolve(folder))
+    const order = listed ? listed.indexOf(name) + 1 : orderOf(name)
+    return { id: `${id}/${name}`, isBuiltIn: false, folder, order, part }
+  }
 }
 
 /** The number of a folder, by which it is sorted: 04-resilience -> 4. */

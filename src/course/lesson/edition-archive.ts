@@ -56,6 +56,11 @@ export class EditionArchive {
     return Object.assign({}, ...since.map(({ files }) => files)) as ArchivedEdition['files']
   }
 
+  /** One of those files; undefined if it was as it is now. */
+  #difference(edition: number, path: string): ArchivedEdition['files'][string] | undefined {
+    return this.archived.slice(edition - 1).find(({ files }) => Object.hasOwn(files, path))?.files[path]
+  }
+
   /** The files below these folders. */
   filesIn(edition: number, folders: readonly string[]): Files {
     const files: Files = {}
@@ -76,13 +81,13 @@ export class EditionArchive {
   }
 
   has(edition: number, id: string): boolean {
-    return this.#differences(edition)[`lessons/${id}/lesson.md`] !== null
+    return this.#difference(edition, `lessons/${id}/lesson.md`) !== null
   }
 
   /** The folders from which a lesson is made: its own, those of the milestones that it continues, and its template. */
   foldersOf(edition: number, id: string): string[] {
     const path = `lessons/${id}/lesson.md`
-    const archived = this.#differences(edition)[path]
+    const archived = this.#difference(edition, path)
     const text = typeof archived === 'string' ? archived : readFileSync(join(this.root, path), 'utf8')
     const { template, continues } = peekAtFront(text, basesSchema) ?? {}
     return [

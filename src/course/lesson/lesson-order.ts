@@ -1,16 +1,20 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
+import { remembering } from '../../lib/remember.ts'
 import { foldersIn, isFile } from './lesson-folders.ts'
 import { readYaml } from './yaml.ts'
 
 const orderSchema = z.looseObject({ order: z.array(z.string()).optional(), before: z.string().optional() })
 
+/** A command reads the course again for each lesson that it loads. */
+const parseOrder = remembering((text: string) => readYaml(text, orderSchema, '', []).data, 100)
+
 /** What a part's module.yaml says about order. Loading a lesson reports mistakes in that file. */
 function orderIn(partFolder: string): z.infer<typeof orderSchema> {
   const file = join(partFolder, 'module.yaml')
   const text = isFile(file) ? readFileSync(file, 'utf8').replace(/^\uFEFF/, '') : ''
-  return (/\b(order|before)["']?\s*:/.test(text) && readYaml(text, orderSchema, '', []).data) || {}
+  return (/\b(order|before)["']?\s*:/.test(text) && parseOrder(text)) || {}
 }
 
 export const listedOrder = (partFolder: string): string[] | undefined => orderIn(partFolder).order
