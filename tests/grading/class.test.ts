@@ -71,7 +71,7 @@ describe('[G8] a class of two hundred', () => {
         const { lesson } = lessons.find((loaded) => loaded.lesson.id === one.lesson)!
         const { best } = results.find(({ learner }) => learner === one.learner)!
         expect(
-          disagreement(await checkAsInPage(lesson, filesInPage(one)!, runtime), best!.grade),
+          disagreement(lesson, await checkAsInPage(lesson, filesInPage(one)!, runtime), best!.grade),
           `${one.learner}, ${one.kind}`,
         ).toBeNull()
       }

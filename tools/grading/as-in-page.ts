@@ -38,8 +38,11 @@ export function filesInPage({ files }: Submission): Files | null {
     : servicesIn(Object.fromEntries(texts.map(([path, text]) => [path.slice(path.indexOf('/') + 1), text])))
 }
 
-/** Describes any difference between the results of the page and of the command line for the same checks. */
-export function disagreement(page: Verdict | string, grade: Grade): string | null {
+/**
+ * Describes any difference between the results of the page and of the command line on the lesson's seeds. Only the
+ * command line also runs checks on unseen data.
+ */
+export function disagreement({ seeds }: Lesson, page: Verdict | string, grade: Grade): string | null {
   const saidBy = (
     results: readonly Pick<Verdict['results'][number], 'id' | 'seed' | 'outcome' | 'message' | 'hint' | 'hash'>[],
   ): string[] =>
@@ -47,7 +50,7 @@ export function disagreement(page: Verdict | string, grade: Grade): string | nul
       JSON.stringify({ id, seed, outcome, message, hint, hash }),
     )
   const results = typeof page === 'string' ? [] : page.results
-  const [inPage, graded] = [saidBy(results), saidBy(grade.checks)]
+  const [inPage, graded] = [saidBy(results), saidBy(grade.checks.filter(({ seed }) => seeds.includes(seed)))]
   const other = inPage.findIndex((line, i) => line !== graded[i])
   if (other < 0 && inPage.length === graded.length) return null
   return `the page says ${inPage[other] ?? (typeof page === 'string' ? page : page.error)}, the command line ${graded[Math.max(other, 0)] ?? grade.problem}`

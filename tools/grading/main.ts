@@ -72,7 +72,7 @@ const disagreements: string[] = []
 for (const one of asked) {
   const { lesson } = lessons.find((loaded) => loaded.lesson.id === one.lesson)!
   const standing = written.results.find(({ learner, lesson: id }) => learner === one.learner && id === one.lesson)!
-  const found = disagreement(await checkAsInPage(lesson, filesInPage(one)!, runtime), standing.best!.grade)
+  const found = disagreement(lesson, await checkAsInPage(lesson, filesInPage(one)!, runtime), standing.best!.grade)
   if (found !== null) disagreements.push(`${one.learner} (${one.kind}): ${found}`)
 }
 runtime.dispose()
