@@ -14,7 +14,10 @@ export function mapSize(lab: RunState['lab']): { width: number; height: number }
   return { width: 394, height: boxes <= 7 ? 224 : 264 }
 }
 
-/** A strip has room for three rows of three boxes, and one of them is the learner. */
-export const fitsInStrip = (lab: RunState['lab']): boolean => boxesOf(lab) + (lab?.cluster?.images.length ?? 0) <= 8
+/**
+ * A strip has room for three rows of three boxes, and one of them is the learner. A cluster gains a box with every
+ * workload that is applied.
+ */
+export const fitsInStrip = (lab: RunState['lab']): boolean => lab?.cluster === undefined && boxesOf(lab) <= 8
 
 const boxesOf = (lab: RunState['lab']): number => (lab?.services ?? []).reduce((sum, { replicas }) => sum + replicas, 0)
