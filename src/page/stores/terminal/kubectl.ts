@@ -27,7 +27,10 @@ export async function kubectl(lab: LabAccess, args: readonly string[]): Promise<
   let log = lab.events()
   let read = log.length
   lab.send({ type: 'kubectl', id, args: [...args] })
-  const tone = ['get', 'top', 'events'].includes(verbOf(args)) || args.includes('history') ? 'table' : 'out'
+  const tone = isTable(args) ? 'table' : 'out'
+  const show: LabAccess['say'] = (as, text) => {
+    if (text !== '') lab.say(as, text.replace(/\n$/, ''))
+  }
   // Most commands end as soon as the lab takes them, even if it is paused.
   let isTaken = false
   const look = (): number | null => {
@@ -37,14 +40,20 @@ export async function kubectl(lab: LabAccess, args: readonly string[]): Promise<
       const event = log[read]!
       if (event.kind === 'command' && event.command.type === 'kubectl' && event.command.id === id) isTaken = true
       if (event.kind !== 'kubectl' || event.id !== id) continue
-      if (event.stdout !== '') lab.say(tone, event.stdout.replace(/\n$/, ''))
-      if (event.stderr !== '') lab.say(event.code === 0 ? 'note' : 'error', event.stderr.replace(/\n$/, ''))
+      // The result comes last, where it stays in view: below any warnings, or as the error.
+      if (event.code === 0) show('note', event.stderr)
+      show(tone, event.stdout)
+      if (event.code !== 0) show('error', event.stderr)
       if (event.code !== undefined) return event.code
     }
     return null
   }
   await lab.wait(look, () => isTaken)
 }
+
+/** Events and labels wrap instead, because their long last column is what the learner has asked for. */
+const isTable = (args: readonly string[]): boolean =>
+  (['get', 'top'].includes(verbOf(args)) || args.includes('history')) && !args.includes('--show-labels')
 
 /** The words that can follow those that have been typed. */
 export function kubectlWords(lab: LabAccess, before: readonly string[]): string[] {
