@@ -4,7 +4,7 @@ import { PANEL_TITLES, type PanelId } from '../../../src/contract/panels.ts'
 import { slug } from '../../../src/course/lesson/slug.ts'
 import { MS, SECOND } from '../../../src/lib/time.ts'
 import { editedText } from '../../lessons/walk-line.ts'
-import { openFile, replaceFile, SLOW } from '../page.ts'
+import { openFile, replaceFile, SLOW, chooseLayout } from '../page.ts'
 import { expect, type Locator, type Page } from '../test.ts'
 import type { HeldLab, ShownLesson } from './held-lab.ts'
 import type { Link, Move } from './plan.ts'
@@ -126,6 +126,7 @@ export class Learner {
   async #kubectl({ verb, name, link, sight }: Move): Promise<void> {
     const lab = this.#lab
     const from = lab.events.length
+    if (sight?.watching) await chooseLayout(this.#page, 'Watch')
     if (link !== undefined) await (await this.#find(link)).click()
     else {
       await lab.showTerminal()

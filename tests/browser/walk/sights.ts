@@ -12,6 +12,8 @@ export interface Sight {
   /** What the sentence says to type into the panel's filter, and the buttons that it says to press there. */
   filter?: string
   press?: string[]
+  /** The text says to switch to Watch before this command. */
+  watching?: true
   /** The service whose log the sentence names. */
   service?: string
   /** A selector, if the promise is about something besides the panel's usual content. */
@@ -123,6 +125,7 @@ export const SIGHTS: Record<string, Sight[]> = {
   '09-ship-it/20-project-6': [
     { link: 'kubectl get pods', shows: /sales-\S+\s+1\/1\s+Running/ },
     { link: 'all-emails', shows: /"to": "mia"/ },
+    { link: 'kubectl apply -f k8s', watching: true, shows: /deployment.apps\/api / },
     { link: 'kubectl rollout restart deployment/api', shows: /deployment.apps\/api restarted/ },
   ],
 }
