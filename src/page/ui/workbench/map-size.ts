@@ -15,9 +15,10 @@ export function mapSize(lab: RunState['lab']): { width: number; height: number }
 }
 
 /**
- * A strip has room for three rows of three boxes, and one of them is the learner. A cluster gains a box with every
- * workload that is applied.
+ * A strip has room for three rows of three boxes, and one of them is the learner. An image of a cluster may run
+ * as several workloads, so only a small cluster is likely to fit.
  */
-export const fitsInStrip = (lab: RunState['lab']): boolean => lab?.cluster === undefined && boxesOf(lab) <= 8
+export const fitsInStrip = (lab: RunState['lab']): boolean =>
+  lab?.cluster === undefined ? boxesOf(lab) <= 8 : boxesOf(lab) + lab.cluster.images.length <= 3
 
 const boxesOf = (lab: RunState['lab']): number => (lab?.services ?? []).reduce((sum, { replicas }) => sum + replicas, 0)
