@@ -1,5 +1,6 @@
 import type { LessonFolder } from '../../src/contract/lesson-folder.ts'
 import type { Upload } from '../../src/contract/school-lessons.ts'
+import type { Submission } from '../../src/contract/school.ts'
 import { HELLO, helloFolder, secretCheck, SOLVED } from '../school/lesson-folders.ts'
 import { editorReady, replaceFile } from './page.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
@@ -60,7 +61,10 @@ test('[SC100] [SC103] an instructor publishes, corrects, moves and withdraws a l
   await expect(learner.getByRole('heading', { name: 'What is missing' })).toBeVisible()
   const files = { ...(await asUser<{ start: object }>(learner, 'GET', `${path}/lessons/${HELLO}`)).start }
   const work = { lesson: HELLO, files: { ...files, 'orders/main.py': SOLVED } }
-  await asUser(learner, 'PUT', `${path}/submissions/${crypto.randomUUID()}`, work)
+  const submission = `${path}/submissions/${crypto.randomUUID()}`
+  await asUser(learner, 'PUT', submission, work)
+  // The school proves uploads while it grades, and a preview lists only the grades that exist by then.
+  await expect.poll(async () => (await asUser<Submission>(learner, 'GET', submission)).result, PROOF).not.toBeNull()
 
   const text = (helloFolder().files['lesson.md'] as string).replace('What is missing', 'The gap')
   await upload(helloFolder({ 'lesson.md': text }), 1, 'Hello')
