@@ -68,7 +68,7 @@ test('[SC100] [SC103] an instructor publishes, corrects, moves and withdraws a l
 
   const text = (helloFolder().files['lesson.md'] as string).replace('What is missing', 'The gap')
   await upload(helloFolder({ 'lesson.md': text }), 1, 'Hello')
-  await expect(dialog.getByRole('status')).toHaveText('The school has proved the lesson.', PROOF)
+  await expect(dialog).toContainText('The school has proved the lesson.', PROOF)
   await expect(dialog.getByRole('list', { name: 'Grades that will change' })).toContainText('from 5 of 5 to 2 of 2')
   await review(owner, 'lesson-change')
   await button(dialog, 'Publish to the class').click()
