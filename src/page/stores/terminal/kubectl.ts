@@ -53,7 +53,8 @@ export async function kubectl(lab: LabAccess, args: readonly string[]): Promise<
 
 /** Events and labels wrap instead, because their long last column is what the learner has asked for. */
 const isTable = (args: readonly string[]): boolean =>
-  (['get', 'top'].includes(verbOf(args)) || args.includes('history')) && !args.includes('--show-labels')
+  (['get', 'top'].includes(verbOf(args)) || args.includes('history')) &&
+  !args.some((arg) => /^(--show-labels|ev|events?)$/.test(arg))
 
 /** The words that can follow those that have been typed. */
 export function kubectlWords(lab: LabAccess, before: readonly string[]): string[] {
