@@ -1,4 +1,4 @@
-import { useEffect, useRef, type ReactNode } from 'react'
+import { useLayoutEffect, useRef, type ReactNode } from 'react'
 import { Regrading } from '../lesson/Regrading.tsx'
 
 interface OutcomeProps {
@@ -12,8 +12,8 @@ interface OutcomeProps {
 /** [SC102] Says that an edition has become the current one, and offers the regrade. */
 export function Outcome({ classId, lesson, outdated, children }: OutcomeProps) {
   const said = useRef<HTMLParagraphElement>(null)
-  // The button that had the focus has gone.
-  useEffect(() => said.current?.focus(), [])
+  // The button that had the focus has gone, and the dialog hears no key, not even Escape, until the focus is back.
+  useLayoutEffect(() => said.current?.focus(), [])
   return (
     <>
       <p ref={said} tabIndex={-1}>
