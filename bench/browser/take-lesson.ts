@@ -64,8 +64,9 @@ export async function takeLesson(tab: BareTab, id: string, pace: Pace): Promise<
   await tab.evaluate(open, id)
   await sleep(pace.readingMs)
   await tab.evaluate(run)
-  await tab.evaluate(solve)
-  await tab.type('# solved\n')
+  const edited = await tab.evaluate(solve)
+  // JSON has no comments.
+  await tab.type(edited.endsWith('.json') ? '\n' : '# solved\n')
   await sleep(pace.watchingMs)
   await tab.evaluate(run)
   await sleep(pace.pauseMs)
@@ -129,24 +130,26 @@ async function run(): Promise<void> {
   })
 }
 
-/** Puts in the solution, and the cursor at the start of one of its files: a service's code, if it has any. */
-async function solve(): Promise<void> {
+/** Puts in the solution, and the cursor at the start of the file that it returns: a service's code, if it has any. */
+async function solve(): Promise<string> {
   const { lesson, workspace } = bench.stores()!
   const paths = Object.keys(lesson.solution)
   const path = paths.find((one) => one.endsWith('.py')) ?? paths.find((one) => /\.ya?ml$|Dockerfile$/.test(one))
   workspace.getState().applyEdits(lesson.solution, path)
   bench.button(/^Write$/)?.click()
+  const edited = path ?? workspace.getState().active!
   const input = await bench.until(() =>
     document.querySelector<HTMLElement>(
-      `[data-testid=editor] [data-uri$="/${path ?? workspace.getState().active}"] :is(.native-edit-context, .inputarea)`,
+      `[data-testid=editor] [data-uri$="/${edited}"] :is(.native-edit-context, .inputarea)`,
     ),
   )
   input.focus()
   input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', keyCode: 36, ctrlKey: true, bubbles: true }))
+  return edited
 }
 
 async function check(): Promise<{ first: number; all: number }> {
-  const { checks } = bench.stores()!
+  const { checks, lesson } = bench.stores()!
   const button = await bench.until(() => bench.button(/^Check$/))
   const begun = performance.now()
   const seconds = (): number => (performance.now() - begun) / 1000
@@ -157,6 +160,7 @@ async function check(): Promise<{ first: number; all: number }> {
   await bench.until(() => checks.getState().status !== 'running')
   const { status, failure, results } = checks.getState()
   const failed = results.find(({ outcome }) => outcome !== 'passed' && outcome !== 'skipped')
-  if (status !== 'done' || failed) throw new Error(`the solution fails: ${failed?.explanation ?? failure?.detail}`)
+  if (status !== 'done' || failed)
+    throw new Error(`the solution of ${lesson.id} fails: ${failed?.explanation ?? failure?.detail ?? status}`)
   return { first, all: seconds() }
 }
