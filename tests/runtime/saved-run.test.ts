@@ -130,7 +130,7 @@ it.each<[string, (commands: RunRequest['commands']) => Partial<RunRequest>]>([
   ['a command more before it', (commands) => ({ commands: commands.toSpliced(2, 0, at(3.2, say('missed'))) })],
 ])('[C5] a run with %s does not use the checkpoint', async (_name, change) => {
   const run = await SavingRun.open(second, { ...request, ...change(request.commands) }, early)
-  await run.hashAt(0)
+  await run.hashAt(END)
   expect([run.refusal, run.events[0]!.seq]).toEqual(['run', 0])
 })
 
