@@ -8,6 +8,7 @@ import { loadLessons } from '../../src/course/lesson/load.ts'
 import { repositoryFiles } from '../../src/page/stores/milestones.ts'
 import { readKit } from '../../src/node/python-sources.ts'
 import { readExported } from '../../src/cli/commands/export.ts'
+import { isProcessFault } from '../../src/contract/fault-targets.ts'
 import { textsOf } from '../../src/contract/files.ts'
 import type { Lesson, SavedFault } from '../../src/contract/lesson.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
@@ -24,7 +25,9 @@ const kit = await readKit()
 
 /** Ports that a lesson's services use without `ports` or `expose`. */
 const UNDECLARED: Record<string, Record<string, number[]>> = {
+  'lessons/01-rest-apis/16-slow-database': { courier: [8002] },
   'lessons/02-one-to-many/08-service-tokens': { payments: [8002], mail: [8002], safe: [8002] },
+  'lessons/02-one-to-many/16-openid-connect': { id: [8003], portal: [8002], orders: [8001] },
   'lessons/05-observability/02-metrics': { orders: [8001], payments: [8002] },
   'lessons/05-observability/04-alerts': { orders: [8001], payments: [8002], phone: [8003] },
   'lessons/05-observability/06-dashboard': { orders: [8001], payments: [8002] },
@@ -415,15 +418,17 @@ describe('a project for one’s own machine', () => {
           [...ports, ...(UNDECLARED[folder]?.[name] ?? [])].map((port) => `${name}:${port}`),
         ),
       )
-      for (const { scope } of one.faults) {
+      for (const { spec, scope } of one.faults) {
         if (scope.from === undefined && scope.to === undefined) continue
         // The outside world is not exported.
         if (one.hasWorld && scope.to?.includes('.')) continue
         const serviceOf = (name: string) => processes[name]?.service
-        expect(
-          links.some(({ from, to }) => [from, serviceOf(from)].includes(scope.from ?? from) && (scope.to ?? to) === to),
-          JSON.stringify(scope),
-        ).toBe(true)
+        const hasLink = links.some(
+          ({ from, to }) => [from, serviceOf(from)].includes(scope.from ?? from) && (scope.to ?? to) === to,
+        )
+        // A worker can be killed although nothing connects to it.
+        const hasProcess = Object.keys(processes).some((name) => [name, serviceOf(name)].includes(scope.to))
+        expect(isProcessFault(spec.type) ? hasProcess : hasLink, JSON.stringify(scope)).toBe(true)
       }
       const { toxiproxy } = overrideOf(made).services
       const listeners = (JSON.parse(made['faultline/toxiproxy.json']!) as { listen: string }[]).map((one) => one.listen)
