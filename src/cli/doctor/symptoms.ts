@@ -157,8 +157,9 @@ export class Symptoms {
     })
     const listening = new Map(all.map(({ service, seen }) => [service, seen.everPorts]))
     const routes = routesOf(this.#files, this.#lab)
-    // A service that never started is a consequence, so it comes after its cause.
-    const causesFirst = all.toSorted((a, b) => Number(b.seen.isStarted) - Number(a.seen.isStarted))
+    // A service that never started is a consequence, so it comes after its cause. Pods do not wait like that.
+    const isWaiting = ({ service, seen }: (typeof all)[number]): boolean => !seen.isStarted && !service.workload
+    const causesFirst = all.toSorted((a, b) => Number(isWaiting(a)) - Number(isWaiting(b)))
     const findings = causesFirst.flatMap(({ service, seen, failure, hidden }): Finding[] => {
       const problems = [...seen.problems.values()].filter(({ code }) => !hidden || code !== 'host')
       const cause = failure === null ? undefined : problems.pop()
