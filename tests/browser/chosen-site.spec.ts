@@ -47,7 +47,8 @@ test('[D8] the pages follow the order of course.yaml', async ({ page }) => {
   // [U41] Neither part has the topics of a built-in one, so the overview names their lessons.
   await expect(page.getByRole('list', { name: 'The course at a glance' }).getByRole('paragraph')).toHaveText([
     'Give up in time · Incident drill',
-    'Retry, with backoff and jitter',
+    // The course names no edition, so it has the title of the first.
+    'Retry, with backoff, jitter and a budget',
   ])
   await page.goto(`${site.url}#/lesson/${CHOSEN[1]}`)
   await expect(page.getByRole('link', { name: /^Previous.*Incident drill/ })).toBeAttached()
