@@ -3,7 +3,7 @@ import type { Job } from './jobs.ts'
 import type { JobRecord } from './records.ts'
 
 /** On machines without records, each job is among the first once in this many days. A day's share fits into CI. */
-export const ROTATION_DAYS = 18
+export const ROTATION_DAYS = 36
 
 const TIERS: Job['tier'][] = ['quick', 'core', 'rotating']
 const byTier = (a: Job, b: Job): number => TIERS.indexOf(a.tier) - TIERS.indexOf(b.tier)
