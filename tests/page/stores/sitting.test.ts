@@ -52,7 +52,7 @@ function candidate(given = lesson) {
         timers.pass(500)
       }
     }
-    return { ...stores, app, seat, runtime, arrive, pass, kill: end, state: () => stores.sitting!.getState() }
+    return { ...stores, app, seat, runtime, runTo, arrive, pass, kill: end, state: () => stores.sitting!.getState() }
   }
   return {
     tab,
@@ -178,6 +178,15 @@ it('[Z4] goes on after a killed tab with all commands and edits; time beyond the
   second.kill()
   away(115)
   expect((await tab()).arrive()).toBe(130)
+})
+
+it('[Z4] a killed tab gives back no second that its clock has shown, even if the lab has just caught up', async () => {
+  const { first, tab } = await begun()
+  first.pass(30)
+  first.runTo(33 * SECOND, REAL_TIME)
+  expect(first.state().now).toBe(33 * SECOND)
+  first.kill()
+  expect((await tab()).arrive()).toBe(33)
 })
 
 it('[Z4] hands in when the time is up, also if nobody is there, and keeps the result', async () => {

@@ -24,7 +24,7 @@ import type { Phase, SittingState, SittingStore } from './state.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
 import { isMachineFailure } from '../../../contract/machine-failure.ts'
 
-/** Milliseconds between two saves of the clock. */
+/** The most milliseconds between two saves of the clock. */
 const TICK = 500
 /** If the page has not run for so many milliseconds, the computer was asleep. */
 const ASLEEP = 5000
@@ -285,7 +285,10 @@ export class Session {
     else if (status === 'failed') this.store.setState({ phase: 'stuck' })
     else this.#steer()
     // Timers of a tab in the background are slow, but the lab's news are not.
-    if (this.#ports.now() - this.#clock.seen >= TICK) this.#tick()
+    const isDue = this.#ports.now() - this.#clock.seen >= TICK
+    // A lab that has stalled can catch up by several seconds between two saves.
+    const showsUnsavedTime = this.#state.phase === 'running' && this.#state.now > this.#clock.now
+    if (isDue || showsUnsavedTime) this.#tick()
   }
 
   /** If an interpreter fails in a resumed run, only a replay can tell whether the checkpoint is to blame. */
