@@ -1,17 +1,9 @@
 import { createPrivateKey, hash, sign } from 'node:crypto'
 import fs from 'node:fs'
-import path from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { createBrotliDecompress } from 'node:zlib'
 import { unpackTar } from 'modern-tar/fs'
-import { pino } from 'pino'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { settleAll } from '../../src/school/exams/end.ts'
-import { createApp } from '../../src/school/http/app.ts'
-import { embeddedIn } from '../../src/school/ops/data-folder.ts'
-import { claimCourse, courseDigest } from '../../src/school/ops/served-course.ts'
-import { ROUTES } from '../../src/school/routes.ts'
-import { openSchool, readSchoolCourse } from '../../src/school/school.ts'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { startGrading } from '../../src/school/submissions/grading.ts'
 import type { TimedCommand } from '../../src/contract/commands.ts'
 import type { Dealt, News } from '../../src/contract/school-exams.ts'
@@ -20,10 +12,9 @@ import type { LessonStanding, SignedIn } from '../../src/contract/school.ts'
 import { checkBadge, type TrustedIssuer } from '../../src/course/certify/check-badge.ts'
 import { tokenIn } from '../../src/course/certify/extract-token.ts'
 import { SECOND } from '../../src/lib/time.ts'
-import { faultline, folder } from '../cli/faultline.ts'
-import { TestSchool, type Person } from '../school/fixture.ts'
+import type { Person } from '../school/fixture.ts'
 import { released, releasedJson } from './released/files.ts'
-import { applyChange, planChange, type CourseChange } from '../../src/school/course/change.ts'
+import { restoring, useReleasedSchool } from './released/school.ts'
 
 const PATIENCE_MS = 180_000
 vi.setConfig({ testTimeout: PATIENCE_MS, hookTimeout: PATIENCE_MS })
@@ -46,11 +37,6 @@ const { origin, stoppedAt, inClass, gradebook, exam, responses } = releasedJson<
 const unpack = (data: string): Promise<void> =>
   pipeline(fs.createReadStream(released('school/data.tar.br')), createBrotliDecompress(), unpackTar(data))
 
-async function restore(data: string): Promise<void> {
-  const { code, stderr } = await faultline('.', 'restore', released('school/school.backup'), '--data', data)
-  expect(code, stderr).toBe(0)
-}
-
 /** What a browser sends when its user signs in (WebAuthn, section 6.3.3). */
 function assertionOf(passkey: Passkey, challenge: string): object {
   const bytes = (base64: string): Buffer => Buffer.from(base64, 'base64')
@@ -68,34 +54,12 @@ function assertionOf(passkey: Passkey, challenge: string): object {
 
 describe.each([
   ['data folder', unpack],
-  ['backup', restore],
+  ['backup', restoring('school/school.backup')],
 ])('a school from the %s of release 0.1.0', (_source, fill) => {
-  const test = new TestSchool()
-  let made: ReturnType<typeof folder>
-  let change: CourseChange
-
-  // These are the steps of `faultline serve`, whose clock a test cannot set.
-  beforeAll(async () => {
-    made = folder(releasedJson('course.json'))
-    const data = path.join(made.dir, 'data')
-    await fill(data)
-    const course = await readSchoolCourse(made.dir)
-    test.time = stoppedAt + 60_000
-    const log = pino({ level: 'error' })
-    test.school = await openSchool({ folder: embeddedIn(data) }, { course, log, now: () => test.time })
-    test.app = createApp(test.school, origin, ROUTES)
-    change = await planChange(test.school, { seconds: 300 })
-    await claimCourse(test.school.db, courseDigest(course), true)
-    await applyChange(test.school, change)
-    await settleAll(test.school)
-  })
-  afterAll(async () => {
-    await test.school?.close()
-    made.remove()
-  })
+  const test = useReleasedSchool('course.json', fill, { origin, stoppedAt })
 
   it('has the same people, rules, work and grades', async () => {
-    expect(change).toMatchObject({ before: null, lessons: [], grades: [] })
+    expect(test.change).toMatchObject({ before: null, lessons: [], grades: [] })
     for (const { who, address, body } of responses)
       expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(body)
     // The heading has the title of a built-in lesson, which may change.

@@ -1,0 +1,59 @@
+import path from 'node:path'
+import { pino } from 'pino'
+import { afterAll, beforeAll, expect } from 'vitest'
+import { applyChange, planChange, type CourseChange } from '../../../src/school/course/change.ts'
+import { settleAll } from '../../../src/school/exams/end.ts'
+import { createApp } from '../../../src/school/http/app.ts'
+import { embeddedIn } from '../../../src/school/ops/data-folder.ts'
+import { claimCourse, courseDigest } from '../../../src/school/ops/served-course.ts'
+import { ROUTES } from '../../../src/school/routes.ts'
+import { openSchool, readSchoolCourse } from '../../../src/school/school.ts'
+import { faultline, folder } from '../../cli/faultline.ts'
+import { TestSchool } from '../../school/fixture.ts'
+import { released, releasedJson } from './files.ts'
+
+/** Fills a data folder. */
+type Fill = (data: string) => Promise<void>
+
+export const restoring =
+  (backup: string): Fill =>
+  async (data) => {
+    const { code, stderr } = await faultline('.', 'restore', released(backup), '--data', data)
+    expect(code, stderr).toBe(0)
+  }
+
+class UpgradedSchool extends TestSchool {
+  /** What the upgrade did to the course. */
+  change!: CourseChange
+}
+
+/** Opens a released school for the tests around the call, a minute after it stopped. */
+export function useReleasedSchool(
+  courseFile: string,
+  fill: Fill,
+  { origin, stoppedAt }: { origin: string; stoppedAt: number },
+): UpgradedSchool {
+  const test = new UpgradedSchool()
+  let made: ReturnType<typeof folder>
+
+  // These are the steps of `faultline serve`, whose clock a test cannot set.
+  beforeAll(async () => {
+    made = folder(releasedJson(courseFile))
+    const data = path.join(made.dir, 'data')
+    await fill(data)
+    const course = await readSchoolCourse(made.dir)
+    test.time = stoppedAt + 60_000
+    const log = pino({ level: 'error' })
+    test.school = await openSchool({ folder: embeddedIn(data) }, { course, log, now: () => test.time })
+    test.app = createApp(test.school, origin, ROUTES)
+    test.change = await planChange(test.school, { seconds: 300 })
+    await claimCourse(test.school.db, courseDigest(course), true)
+    await applyChange(test.school, test.change)
+    await settleAll(test.school)
+  })
+  afterAll(async () => {
+    await test.school?.close()
+    made.remove()
+  })
+  return test
+}
