@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test'
+import type { BrowserContext, Page } from '@playwright/test'
 
 // The benchmarks use these steps too. So they wait with `waitFor`, which follows the page's time limit: outside a test,
 // `expect` gives up after five seconds.
@@ -28,6 +28,16 @@ export async function editorReady(page: Page): Promise<void> {
 
 export const chooseLayout = (page: Page, name: 'Write' | 'Watch'): Promise<void> =>
   page.getByRole('group', { name: 'Layout' }).getByRole('button', { name, exact: true }).click()
+
+/**
+ * Keeps the sandbox from loading, so that it takes no processor time and shows no error. The map still gets its list of
+ * packages. Returns a function that lets the sandbox come.
+ */
+export async function holdSandbox(within: Pick<Page | BrowserContext, 'route'>): Promise<() => void> {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  await within.route(/\/sandbox\/(?!manifest\.json)/, (route) => void promise.then(() => route.continue()))
+  return resolve
+}
 
 /** Python starts slowly while other tests keep the machine busy. */
 export const SLOW = { timeout: 90_000 }

@@ -6,6 +6,7 @@ import { MS, SECOND, type Ns } from '../../../src/lib/time.ts'
 import type { LessonStores } from '../../../src/page/stores/lesson-stores.ts'
 import { clockText } from '../../../src/views/reducers/units.ts'
 import { expect, type Page } from '../test.ts'
+import { lessonStores } from './stores.ts'
 
 export type ShownLesson = Pick<Lesson, 'prose' | 'requests' | 'faults' | 'steps' | 'solution'> & { isSitting: boolean }
 
@@ -29,19 +30,8 @@ export class HeldLab {
     this.#stores = stores
   }
 
-  /** The page exposes nothing for tests, so this finds the stores among the props of the text's React ancestors. */
   static async of(page: Page): Promise<HeldLab> {
-    const stores = await page.getByRole('article', { name: 'Lesson text' }).evaluateHandle((text) => {
-      interface Fiber {
-        return: Fiber | null
-        memoizedProps: { stores?: LessonStores } | null
-      }
-      let fiber = Object.entries(text).find(([key]) => key.startsWith('__reactFiber'))?.[1] as Fiber | null | undefined
-      while (fiber && fiber.memoizedProps?.stores?.run === undefined) fiber = fiber.return
-      if (!fiber) throw new Error('No LessonStoresProvider was found above the text.')
-      return fiber.memoizedProps!.stores!
-    })
-    return new HeldLab(page, stores)
+    return new HeldLab(page, await lessonStores(page))
   }
 
   lesson(): Promise<ShownLesson> {

@@ -1,40 +1,17 @@
-import { messageOf } from '../../../src/lib/error-message.ts'
-import { walkBatches } from '../../../tools/testing/batches.ts'
+import { IS_BRIEF } from '../../brief.ts'
 import { WALKS } from '../../lessons/walks.ts'
-import { goToLesson, test } from '../one-tab.ts'
-import { LAPTOP, SLOW } from '../page.ts'
-import { expect, type Page } from '../test.ts'
+import { SLOW } from '../page.ts'
+import { expect, test, type Page } from '../test.ts'
 import { HeldLab } from './held-lab.ts'
 import { Learner } from './learner.ts'
 import { planOf, type Move } from './plan.ts'
 import { SIGHTS } from './sights.ts'
-import { Witness } from './witness.ts'
+import type { Witness } from './witness.ts'
 
-/** Declares a test for each lesson whose id begins with `prefix`. */
-export function playLessons(prefix: string): void {
-  test.use({
-    viewport: LAPTOP,
-    actionTimeout: 30_000,
-    contextOptions: { reducedMotion: 'reduce' },
-  })
-  test.describe.configure({ timeout: 600_000 })
-  const ids = Object.keys(WALKS).filter((id) => id.startsWith(prefix))
-  const batches = walkBatches(ids.length)
-  for (const [i, id] of ids.entries()) {
-    const batch = batches[i % batches.length]!
-    test(`[U44] ${id}: what each link of the text promises is in view on a laptop (${batch})`, async ({ page }) => {
-      const witness = new Witness(page, id)
-      await play(page, id, witness).catch((error: unknown) => witness.reports(`cannot go on: ${messageOf(error)}`))
-      if (witness.failures.length > 0) throw new Error(witness.failures.join('\n'))
-    })
-  }
-}
-
-async function play(page: Page, id: string, witness: Witness): Promise<void> {
-  // Pyright and Ruff never arrive. They have their own tests, and would take longer than the lesson.
-  await page.route(/\/editor\/[^/]+$/, () => {})
-  await goToLesson(page, id)
-  await page.getByRole('group', { name: 'Lab' }).waitFor()
+/**
+ * [U44] Plays the open lesson. A brief run leaves out Check, because the lesson's tests in Node grade the same solution.
+ */
+export async function play(page: Page, id: string, witness: Witness): Promise<void> {
   const lab = await HeldLab.of(page)
   const lesson = await lab.lesson()
   const plan = planOf(lesson, WALKS[id]!, SIGHTS[id] ?? [])
@@ -65,9 +42,10 @@ async function play(page: Page, id: string, witness: Witness): Promise<void> {
     await at('clearing the faults', () => learner.clearFaults())
     await make(moves)
   }
-  if (!lesson.isSitting) await at('Check', () => learner.check())
+  if (!lesson.isSitting && !IS_BRIEF) await at('Check', () => learner.check())
   for (const failure of learner.failedChecks) await witness.reports(failure)
-  await at('at the end', () => witness.seesTicks())
+  const exempt = IS_BRIEF ? lesson.steps!.filter(({ when }) => when.some(({ on }) => on === 'check')) : []
+  await at('at the end', () => witness.seesTicks(exempt.map((step) => step.id)))
   if (lesson.isSitting) await at('the first screen of the sitting', () => beginSitting(page, witness))
 }
 

@@ -1,3 +1,0 @@
-import { playLessons } from './walk/play.ts'
-
-playLessons('03-event-driven/')

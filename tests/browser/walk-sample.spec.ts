@@ -1,3 +1,0 @@
-import { playLessons } from './walk/play.ts'
-
-playLessons('01-rest-apis/02-errors')
