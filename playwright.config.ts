@@ -2,9 +2,6 @@ import { defineConfig } from '@playwright/test'
 import type { Slowness } from './tests/browser/test.ts'
 import { CHROMIUM_FLAGS, findChromium } from './src/cli/browser/chromium.ts'
 
-/** Tests in the real page: dist/ as `npm start` serves it, in the system's Chromium. */
-const PORT = Number(process.env['TEST_PORT'] ?? 4273)
-const BASE = `http://localhost:${PORT}/`
 /** SLOWDOWN=4 runs the page's tests as on a machine that is four times slower. */
 const SLOWDOWN = Number(process.env['SLOWDOWN'] ?? 1)
 
@@ -19,6 +16,7 @@ const DISABLED_FEATURES = [
   ...['PreconnectToSearch', 'ThirdPartyStoragePartitioning'],
 ]
 
+/** Tests in the system's Chromium. tests/browser/test.ts serves each spec its site, on a free port. */
 export default defineConfig<Slowness>({
   testDir: 'tests/browser',
   testMatch: '**/*.spec.ts',
@@ -31,7 +29,6 @@ export default defineConfig<Slowness>({
   reporter: [['list'], ['json', { outputFile: process.env['PLAYWRIGHT_REPORT'] ?? '.cache/test/browser.json' }]],
   use: {
     slowdown: SLOWDOWN,
-    baseURL: BASE,
     browserName: 'chromium',
     // Tests that answer requests themselves would not see those of a service worker.
     serviceWorkers: 'block',
@@ -42,11 +39,5 @@ export default defineConfig<Slowness>({
       executablePath: findChromium() ?? undefined,
       args: [...CHROMIUM_FLAGS, `--disable-features=${DISABLED_FEATURES.join()}`],
     },
-  },
-  webServer: {
-    command: `"${process.execPath}" tools/serve.ts --port ${PORT} --exact`,
-    url: BASE,
-    reuseExistingServer: false,
-    timeout: 20_000,
   },
 })

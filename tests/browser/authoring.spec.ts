@@ -8,6 +8,7 @@ import { zipOf } from '../../src/page/ui/workbench/zip.ts'
 import { faultline } from '../cli/faultline.ts'
 import { helloFolder } from '../school/lesson-folders.ts'
 import { violations } from './axe.ts'
+import { FIXTURE_SITE } from './fixture-site/paths.ts'
 import { code, codeArea, editorReady, LAPTOP, openFile, openLesson, PHONE, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 import {
@@ -259,7 +260,7 @@ test('[AU6] the table runs withheld checks as grading does: in a class, and unde
 })
 
 test('[AU3] [AU10] one of our lessons works in the editor, and downloads unchanged', async ({ page }) => {
-  const id = '01-rest-apis/01-first-endpoint'
+  const id = '01-rest-apis/13-debugging'
   await page.goto('./#/write')
   await choose(page, 'Open a folder', path.join(ROOT, 'lessons', id))
   await works(page)
@@ -267,7 +268,7 @@ test('[AU3] [AU10] one of our lessons works in the editor, and downloads unchang
   const zip = Object.entries(unzipSync(fs.readFileSync(await download(page, 'Download the folder'))))
   const own = zip.flatMap(([name, bytes]) =>
     name
-      .split('/01-first-endpoint/')
+      .split('/13-debugging/')
       .slice(1)
       .map((file) => [file, Buffer.from(bytes)]),
   )
@@ -296,7 +297,7 @@ test('[AU12] a learner downloads none of the editor, not even to work offline', 
   const { files, later } = JSON.parse(/^self\.page=(.*);$/m.exec(worker)![1]!) as { files: string[]; later: string[] }
   expect([...files, ...later].filter((file) => file.startsWith('authoring/'))).toEqual([])
   const stored = [...files, ...later].flatMap((file) =>
-    file.endsWith('.js') ? fs.readFileSync(path.join(ROOT, 'dist', file), 'utf8') : [],
+    file.endsWith('.js') ? fs.readFileSync(path.join(FIXTURE_SITE, file), 'utf8') : [],
   )
   // Words of the editor, of the parser, of the highlighter and of the diagrams' layout.
   const words = [
@@ -307,7 +308,7 @@ test('[AU12] a learner downloads none of the editor, not even to work offline', 
   ]
   const isInAny = (texts: string[]) => (word: string) => texts.some((text) => text.includes(word))
   expect(words.filter(isInAny(await Promise.all([...scripts, ...stored])))).toEqual([])
-  const assets = path.join(ROOT, 'dist/assets')
+  const assets = path.join(FIXTURE_SITE, 'assets')
   const built = listFiles(assets).flatMap((name) =>
     name.endsWith('.js') ? fs.readFileSync(path.join(assets, name), 'utf8') : [],
   )

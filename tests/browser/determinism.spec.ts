@@ -1,9 +1,9 @@
-import { expect, test } from '@playwright/test'
 import puppeteer from 'puppeteer-core'
 import { findFirefox } from '../../src/cli/browser/firefox.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { hashesInFreshThread, SEEDS } from '../runtime/hashes.ts'
 import { EMPTY_PAGE } from './page.ts'
+import { expect, test } from './test.ts'
 import { inWebKit } from './webkit.ts'
 
 /** The same seed, files and commands give the same log, byte for byte, in Node and in each browser (L1). */

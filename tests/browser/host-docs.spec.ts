@@ -1,8 +1,8 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect, test } from '@playwright/test'
 import { projectNode } from '../../src/node/bootstrap/node.mjs'
+import { expect, test } from './test.ts'
 
 /** Opens Swagger UI and ReDoc of a service of `faultline host` in a browser that can reach only this machine. */
 const ROOT = fileURLToPath(new URL('../../', import.meta.url))

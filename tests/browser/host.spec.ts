@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test, type Page } from '@playwright/test'
 import { BRIDGE } from '../../src/cli/host-package/bridge.ts'
 import { serveFolder } from '../../src/cli/open/served-folder.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
@@ -8,7 +7,6 @@ import { readLab } from '../../src/lab/read-lab.ts'
 import { openControl, type Control } from '../../src/runtime/host/control.ts'
 import { Session } from '../../src/runtime/host/session.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { DIST } from '../../src/node/system/paths.ts'
 import { serve } from '../../src/publish/site/serve.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { folder } from '../cli/faultline.ts'
@@ -16,7 +14,9 @@ import { freePort, web } from '../runtime/host/labs.ts'
 import { conformance } from '../runtime/conformance.ts'
 import { hashesInFreshThread } from '../runtime/hashes.ts'
 import { PAIR } from '../runtime/labs.ts'
+import { FIXTURE_ROOTS, FIXTURE_SITE } from './fixture-site/paths.ts'
 import { code, editorReady, LESSON, PHONE, servicesReady } from './page.ts'
+import { expect, test, type Page } from './test.ts'
 
 /** The tests of a host on this machine, as they run in the page. */
 interface HostTests {
@@ -43,12 +43,12 @@ test.beforeAll(async () => {
     },
   })
   control = await openControl(session, { port: 0, bridge: BRIDGE })
-  const isolated = readFileSync(path.join(DIST, 'isolated.html'), 'utf8').replace(
+  const isolated = readFileSync(path.join(FIXTURE_SITE, 'isolated.html'), 'utf8').replace(
     'frame-src ',
     `frame-src http://localhost:${control.port} `,
   )
   site = await serve({
-    root: DIST,
+    root: FIXTURE_ROOTS,
     port: 4620,
     before: (request, response) => {
       if (request.url !== '/isolated.html') return false
@@ -125,7 +125,7 @@ test('[H4] [O1] a folder that faultline open serves runs on the host; what anoth
     `from fastapi import FastAPI\n\napp = FastAPI()\n\n\n@app.get('/')\nasync def root():\n    return '${word}'\n`
   const { dir, remove } = folder({ ...web(port, main('first')) })
   const served = serveFolder(dir, () => 'token')
-  const server = await serve({ root: DIST, port: 4600, before: served.answer })
+  const server = await serve({ root: FIXTURE_ROOTS, port: 4600, before: served.answer })
   await page.goto(`${server.url}?folder=token&host=${control.address}#/folder`)
   await page.getByRole('button', { name: 'Run labs there' }).click()
   await editorReady(page)

@@ -1,4 +1,3 @@
-import { expect, test } from '@playwright/test'
 import puppeteer from 'puppeteer-core'
 import { findFirefox } from '../../src/cli/browser/firefox.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
@@ -6,6 +5,7 @@ import type { RunRequest } from '../../src/contract/run.ts'
 import { modelLab } from '../process/inference/lab.ts'
 import { hashesOfRunsInFreshThread } from '../runtime/hashes.ts'
 import { EMPTY_PAGE } from './page.ts'
+import { expect, test } from './test.ts'
 import { inWebKit } from './webkit.ts'
 
 /** Models return the same bits in Node and in each browser. The log, whose hash is compared, contains all of them. */

@@ -1,4 +1,3 @@
-import { expect, test, type Page } from '@playwright/test'
 import fs from 'node:fs'
 import path from 'node:path'
 import { readSnapshot } from '../../src/process/memory-image.ts'
@@ -6,6 +5,7 @@ import { IMAGE } from '../../src/node/system/paths.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { hashesInFreshThread } from '../runtime/hashes.ts'
 import { EMPTY_PAGE } from './page.ts'
+import { expect, test, type Page } from './test.ts'
 
 /**
  * If the shipped snapshot does not fit a browser's engine, the browser makes and stores its own. Runs give the same log

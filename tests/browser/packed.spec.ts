@@ -1,14 +1,15 @@
-import { expect, test } from '@playwright/test'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { packImage } from '../../src/publish/site/pack-image.ts'
 import { encodeXz } from '../../src/publish/site/xz.ts'
-import { DIST, IMAGE } from '../../src/node/system/paths.ts'
+import { IMAGE } from '../../src/node/system/paths.ts'
 import { serve } from '../../src/publish/site/serve.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { hashesInFreshThread, hashesOfRunsInFreshThread } from '../runtime/hashes.ts'
 import { runRequest, SINGLE } from '../runtime/labs.ts'
+import { FIXTURE_SITE } from './fixture-site/paths.ts'
+import { expect, test } from './test.ts'
 
 const SEEDS = [1, 2]
 
@@ -23,12 +24,12 @@ const RARE = runRequest(
   { virtualTime: 2e9 },
 )
 
-/** Returns dist/ as hosts get it, but packed at a low level, because the best one would take a minute. */
+/** Returns the site as hosts get it, but packed at a low level, because the best one would take a minute. */
 async function packedSite(): Promise<string> {
   const root = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-packed-'))
-  fs.symlinkSync(path.join(DIST, 'assets'), path.join(root, 'assets'))
-  fs.copyFileSync(path.join(DIST, 'index.html'), path.join(root, 'index.html'))
-  fs.cpSync(path.join(DIST, 'sandbox/worker.js'), path.join(root, 'sandbox/worker.js'))
+  fs.symlinkSync(path.join(FIXTURE_SITE, 'assets'), path.join(root, 'assets'))
+  fs.copyFileSync(path.join(FIXTURE_SITE, 'index.html'), path.join(root, 'index.html'))
+  fs.cpSync(path.join(FIXTURE_SITE, 'sandbox/worker.js'), path.join(root, 'sandbox/worker.js'))
   await packImage(IMAGE, path.join(root, 'sandbox'), { target: 'host', xzOf: (job) => encodeXz(job, 0) })
   return root
 }

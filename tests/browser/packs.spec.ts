@@ -48,7 +48,7 @@ test('[P13] a folder gets NumPy without asking for it', async ({ page }) => {
 
 for (const [lesson, packs] of [
   ['07-models/01-serving', ['numpy']],
-  ['01-rest-apis/05-pagination', []],
+  ['01-rest-apis/02-errors', []],
 ] as const)
   test(`[P13] the lesson ${lesson} fetches only the packs that it imports`, async ({ page }) => {
     const fetched = packsFetchedBy(page)

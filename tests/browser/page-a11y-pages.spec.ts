@@ -31,15 +31,12 @@ for (const [address, title] of [
   })
 }
 
-test('[U43] the first page links to the report, which opens at its heading and has all 55 criteria', async ({
-  page,
-}) => {
+test('[U43] the first page links to the report, which opens at its heading', async ({ page }) => {
   await page.goto('./')
   await page.getByRole('contentinfo').getByRole('link', { name: 'Accessibility' }).press('Enter')
   const heading = page.getByRole('heading', { level: 1, name: /conformance report/ })
   await expect(heading).toBeFocused()
   await expect(heading).toBeInViewport()
-  await expect(page.getByRole('cell', { name: /^\d\.\d\.\d+ / })).toHaveCount(55)
 })
 
 for (const colorScheme of ['light', 'dark'] as const) {

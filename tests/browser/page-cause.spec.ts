@@ -1,10 +1,11 @@
 import fs from 'node:fs'
+import { frozen } from './fixture-site/paths.ts'
 import { expect, test, type Page } from './test.ts'
 import { LAPTOP, openFile, openLesson, openPanel, replaceFile, servicesReady, SLOW } from './page.ts'
 
 test.describe.configure({ timeout: 240_000 })
 const LESSON = '01-rest-apis/02-errors'
-const SOLUTION = fs.readFileSync(`lessons/${LESSON}/solution/orders/main.py`, 'utf8')
+const SOLUTION = fs.readFileSync(frozen(LESSON, 'solution/orders/main.py'), 'utf8')
 const WHOLE = { ratio: 1 }
 
 async function openWith(page: Page, right: string, wrong: string): Promise<void> {

@@ -1,5 +1,7 @@
 import fs from 'node:fs/promises'
 import { strFromU8, unzipSync } from 'fflate'
+import { readCourse } from '../../src/course/lesson/course.ts'
+import { FIXTURE_COURSE } from './fixture-site/paths.ts'
 import { expect, test, type Page } from './test.ts'
 import { code, codeArea, editorReady, openLesson, SLOW } from './page.ts'
 
@@ -89,14 +91,10 @@ test('[K2] [K3] the first page searches the texts of all lessons, and a term exp
   await expect(page.locator('dt:focus')).toHaveText('offset')
 })
 
-/** A progress file in which all lessons of the first part have passed but the first. */
-async function allButTheFirst(): Promise<Buffer> {
-  const folders = await fs.readdir(new URL('../../lessons/01-rest-apis', import.meta.url), { withFileTypes: true })
-  const ids = folders
-    .filter((one) => one.isDirectory())
-    .map(({ name }) => `01-rest-apis/${name}`)
-    .sort()
-  const lessons = ids.slice(1).map((lessonId) => ({ lessonId, passed: ['all'], total: 1, points: 1, pointsMax: 1 }))
+/** A progress file in which all lessons of the first part have passed, but none has its work. */
+function firstPartPassed(): Buffer {
+  const ids = readCourse(FIXTURE_COURSE).lessons.flatMap(({ id, part }) => (part.order === 1 ? id : []))
+  const lessons = ids.map((lessonId) => ({ lessonId, passed: ['all'], total: 1, points: 1, pointsMax: 1 }))
   return Buffer.from(JSON.stringify({ format: 'faultline-progress', version: 1, lessons }))
 }
 
@@ -107,7 +105,7 @@ test('[K4] a finished part gives a record with the work, and progress goes to an
   await page.goto('./#/progress')
   await page
     .getByLabel('Progress file')
-    .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: await allButTheFirst() })
+    .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: firstPartPassed() })
   await expect(page.getByText(/^Loaded the results of/)).toBeVisible()
   await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
   await codeArea(page).click()

@@ -1,5 +1,5 @@
-import { expect, test } from '@playwright/test'
 import { code, LESSON, openLesson, openPanel, SLOW } from './page.ts'
+import { expect, test } from './test.ts'
 
 /** The probe expects a response from orders within a second. The fault delays payments by 3 s in each direction. */
 test('[X5] [X6] an experiment is built in the form, finds the weakness, and shows the moment', async ({ page }) => {

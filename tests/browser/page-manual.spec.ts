@@ -1,6 +1,6 @@
 import { serve } from '../../src/publish/site/serve.ts'
-import { DIST } from '../../src/node/system/paths.ts'
 import { violations } from './axe.ts'
+import { FIXTURE_ROOTS } from './fixture-site/paths.ts'
 import { editorReady, LAPTOP, openFile, openLesson, openPanel, PHONE, replaceFile, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
@@ -100,7 +100,7 @@ test.describe('offline', () => {
 
   test('[K23] the manual can be searched, although it was never opened before', async ({ page }) => {
     test.slow()
-    const server = await serve({ root: DIST, port: 0 })
+    const server = await serve({ root: FIXTURE_ROOTS, port: 0 })
     await page.goto(server.url)
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null).finally(() => server.close())
     await page.reload()

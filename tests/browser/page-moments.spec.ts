@@ -1,11 +1,9 @@
 import fs from 'node:fs'
+import { frozen } from './fixture-site/paths.ts'
 import { expect, test } from './test.ts'
 import { code, openLesson, openPanel, servicesReady, SLOW } from './page.ts'
 
-const SOLUTION = fs.readFileSync(
-  new URL('../../lessons/04-resilience/01-timeouts/solution/orders/main.py', import.meta.url),
-  'utf8',
-)
+const SOLUTION = fs.readFileSync(frozen('04-resilience/01-timeouts', 'solution/orders/main.py'), 'utf8')
 
 test('[U16] by keyboard alone: break, look, go back, fix, prove', async ({ page }) => {
   test.slow()

@@ -1,11 +1,11 @@
 import fs from 'node:fs/promises'
-import path from 'node:path'
+import { frozen } from './fixture-site/paths.ts'
 import { expect, test, type Page } from './test.ts'
 import { code, openFile, openLesson, replaceFile, servicesReady, SLOW } from './page.ts'
 
 /** The first experience of a new learner. */
 const FIRST = './#/lesson/01-rest-apis/01-first-endpoint'
-const SOLUTION = path.join(import.meta.dirname, '../../lessons/01-rest-apis/01-first-endpoint/solution/orders/main.py')
+const SOLUTION = frozen('01-rest-apis/01-first-endpoint', 'solution/orders/main.py')
 test.describe.configure({ timeout: 150_000 })
 
 const lab = (page: Page) => page.getByRole('group', { name: 'Lab' })

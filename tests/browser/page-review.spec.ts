@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import { reflowProblems } from './audit.ts'
 import { violations } from './axe.ts'
+import { frozen } from './fixture-site/paths.ts'
 import { LAPTOP, PHONE, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
@@ -10,7 +11,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 /** Restores a backup in which the lesson is passed, and only these of its pull requests are due, in this order. */
 async function withDue(page: Page, ...due: string[]): Promise<void> {
-  const reviewed = fs.readdirSync(`lessons/${LESSON}/reviews`).map((name) => {
+  const reviewed = fs.readdirSync(frozen(LESSON, 'reviews')).map((name) => {
     const days = due.includes(name) ? 9 - due.indexOf(name) : 1.5
     return `${Date.now() - days * DAY} ${due.includes(name) ? 'again' : 'easy'} pull ${name}`
   })

@@ -6,6 +6,7 @@ import { SECOND } from '../../src/lib/time.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 import { violations } from './axe.ts'
+import { FIXTURE_COURSE } from './fixture-site/paths.ts'
 import { PHONE } from './page.ts'
 import { expect, test, type Locator, type Page } from './test.ts'
 
@@ -45,11 +46,14 @@ test('[Z9] [Z12] a sitting records its versions, and can be saved even if its la
   await page.getByRole('link', { name: 'Sit again' }).click()
   await button(page, 'Begin').click()
   const record = await save(page, page.getByRole('alertdialog', { name: 'Discard your last sitting?' }))
-  expect(record.versions).toMatchObject({ faultline: await faultlineVersion(), course: await courseVersion(ROOT) })
+  expect(record.versions).toMatchObject({
+    faultline: await faultlineVersion(),
+    course: await courseVersion(FIXTURE_COURSE),
+  })
 
   const file = test.info().outputPath('sitting.json')
   fs.writeFileSync(file, JSON.stringify(record))
-  const { stdout } = await faultline(ROOT, 'test', file, '--lesson', `lessons/${EXAM}`, '--json')
+  const { stdout } = await faultline(FIXTURE_COURSE, 'test', file, '--lesson', EXAM, '--json')
   expect(JSON.parse(stdout)).toMatchObject({ isSameLog: true, notes: [] })
 
   await page.route('**/sandbox/**', (route) => route.abort())

@@ -1,8 +1,8 @@
-import { expect, test, type Page } from '@playwright/test'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
 import { DESKTOP, PHONE } from './page.ts'
+import { expect, test, type Page } from './test.ts'
 
 /**
  * The panel Cost and the functions on the map, over a minute of two modelled functions on the real kernel, with a peak

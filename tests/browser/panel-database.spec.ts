@@ -1,8 +1,8 @@
-import { expect, test, type Page } from '@playwright/test'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
 import { DESKTOP, PHONE } from './page.ts'
+import { expect, test, type Page } from './test.ts'
 
 /** The panel Database over a made-up log: a service holds a row, and another one waits for it. */
 declare global {

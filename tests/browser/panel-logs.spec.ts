@@ -1,6 +1,6 @@
-import { expect, test, type Page } from '@playwright/test'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
+import { expect, test, type Page } from './test.ts'
 
 /** The panel Logs with a generated log, to which the tests add entries of their own. */
 let harness: Awaited<ReturnType<typeof serveHarness>>

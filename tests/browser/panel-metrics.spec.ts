@@ -1,7 +1,7 @@
-import { expect, test, type Page } from '@playwright/test'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
+import { expect, test, type Page } from './test.ts'
 
 /** The panel Metrics over a generated log, without the sandbox: requests fail from second 8 to 14, and are slow. */
 declare global {

@@ -1,10 +1,10 @@
-import { expect, test, type Page } from '@playwright/test'
 import type { EventOf, LabEvent } from '../../src/contract/events.ts'
 import type { TensorSample } from '../../src/contract/models.ts'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
 import { DESKTOP, PHONE } from './page.ts'
+import { expect, test, type Page } from './test.ts'
 
 /**
  * The panel Models over three minutes of two versions on the real kernel: a shadow at first, a canary from 60 s on, and

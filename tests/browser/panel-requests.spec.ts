@@ -1,6 +1,6 @@
-import { expect, test, type Page } from '@playwright/test'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
+import { expect, test, type Page } from './test.ts'
 
 /** The Requests panel with a generated log, at the size that it has on a laptop. */
 let harness: Awaited<ReturnType<typeof serveHarness>>

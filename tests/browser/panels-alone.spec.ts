@@ -1,7 +1,7 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'
+import { expect, test, type Locator, type Page } from './test.ts'
 
 /**
  * Shows the panels with a generated log, without the sandbox. Tests what they show, what keys do, and that screen

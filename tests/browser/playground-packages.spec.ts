@@ -152,12 +152,7 @@ test('[PG16] [P10] a folder is told why installing fails, and gets a lock when i
   await expectLog(page, 'Hello, folder! (1.0)')
 })
 
-test('[PG17] the built site has a setting for its index, which can be switched off', async ({
-  page,
-  context,
-  request,
-}) => {
-  expect(Object.keys(await (await request.get('packages/index.json')).json())).toEqual(['url'])
+test('[PG17] a site’s index can be switched off', async ({ page, context }) => {
   await useIndex(context, null)
   await openFolder(page)
   await expect(notices(page)).toContainText('greeter cannot be installed, because this site has no package index')

@@ -1,9 +1,9 @@
-import { expect, test } from '@playwright/test'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import type { RunRequest } from '../../src/contract/run.ts'
 import { deadlock } from '../servers/postgres/lab.ts'
 import { hashesOfRunsInFreshThread } from '../runtime/hashes.ts'
 import { EMPTY_PAGE } from './page.ts'
+import { expect, test } from './test.ts'
 
 interface SandboxTests {
   hashesOf(requests: readonly RunRequest[]): Promise<string[]>

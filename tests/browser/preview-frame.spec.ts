@@ -1,6 +1,6 @@
-import { expect, test, type Page } from '@playwright/test'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { clickInFrame } from './click-in-frame.ts'
+import { expect, test, type Page } from './test.ts'
 
 /**
  * Tests the preview's frame with scripted services: anything that a page may try in it, without waiting for the

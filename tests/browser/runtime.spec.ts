@@ -1,9 +1,9 @@
-import { expect, test, type Page } from '@playwright/test'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 import { conformance } from '../runtime/conformance.ts'
 import { hostile, reaching } from '../runtime/hostile.ts'
 import { returning } from '../runtime/returning.ts'
 import { EMPTY_PAGE } from './page.ts'
+import { expect, test, type Page } from './test.ts'
 
 /** Runs the sandbox port's conformance suite in the page: an opaque frame, a classic worker, the real engine. */
 interface SandboxTests {

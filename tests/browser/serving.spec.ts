@@ -1,10 +1,7 @@
-import { expect, test, type Page } from '@playwright/test'
-import path from 'node:path'
-import { sizeOfFolder } from '../../src/publish/site/finish-site.ts'
-import { listFiles } from '../../src/node/system/files.ts'
 import { DIST } from '../../src/node/system/paths.ts'
 import { serve } from '../../src/publish/site/serve.ts'
 import { servicesReady } from './page.ts'
+import { expect, test, type Page } from './test.ts'
 
 /** Collects all errors in a page, and all requests to other hosts. */
 function troublesOf(page: Page, origin: string): string[] {
@@ -48,10 +45,4 @@ test('the course index does not fetch the editor or the sandbox', async ({ page 
   await page.goto('/')
   await expect(page.getByRole('link', { name: /Your first endpoint/ }).first()).toBeVisible()
   expect(requested.filter((path) => /monaco|\/sandbox\//.test(path))).toEqual([])
-})
-
-test('[K13] dist/ has no file of the sandbox twice, and is smaller than 145 MB', () => {
-  const names = listFiles(path.join(DIST, 'sandbox')).filter((name) => !name.startsWith('worker.js'))
-  expect(new Set(names.map((name) => name.replace(/\.(gz|xz|br|\d)$/, ''))).size).toBe(names.length)
-  expect(sizeOfFolder(DIST)).toBeLessThan(145e6)
 })

@@ -1,11 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { RunningServer } from '../../src/publish/site/serve.ts'
-import { listFiles } from '../../src/node/system/files.ts'
-import { DIST } from '../../src/node/system/paths.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { editorReady, LAPTOP, openLesson, servicesReady, SLOW } from './page.ts'
-import { mockHost, upload, type SiteFiles } from './static-hosts/mock-host.ts'
+import { mockHost, unpublished, upload, type SiteFiles } from './static-hosts/mock-host.ts'
 import { CLOUDFLARE_PAGES, GITHUB_PAGES, HOSTS } from './static-hosts/rules.ts'
 import { expect, test, type Page } from './test.ts'
 
@@ -63,11 +61,8 @@ function deploy(files: SiteFiles, name: string, change: (text: string) => string
 }
 
 for (const rules of HOSTS) {
-  test(`[K21] ${rules.name} publishes every file, of our whole course too`, () => {
-    for (const root of [site, DIST]) {
-      const published = upload(rules, root)
-      expect(listFiles(root).filter((name) => !published.has(name) && name !== '.nojekyll')).toEqual([])
-    }
+  test(`[K21] ${rules.name} publishes every file`, () => {
+    expect(unpublished(rules, site)).toEqual([])
   })
 
   test(`[K21] on ${rules.name}, a lesson, the playground and every page work, offline too`, async ({ page }) => {

@@ -1,10 +1,10 @@
-import { expect, test } from '@playwright/test'
 import fs from 'node:fs'
 import path from 'node:path'
 import { FOUR } from '../../bench/labs/four.ts'
 import { BrowserSandboxes } from '../../src/cli/browser/browser.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { faultyPair, PAIR, SINGLE } from '../runtime/labs.ts'
+import { expect, test } from './test.ts'
 
 /**
  * Injects random faults of every kind into three labs. The log in Chromium, in the page's own sandbox, must equal that

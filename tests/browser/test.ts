@@ -1,4 +1,5 @@
 import { test as base, type BrowserContext, type Page } from '@playwright/test'
+import { SiteServers } from './site-servers.ts'
 
 export { expect, type Locator, type Page, type Request } from '@playwright/test'
 
@@ -8,10 +9,20 @@ export interface Slowness {
 }
 
 /**
- * Playwright's `test`, with support for slow machines. There, keys that are pressed before the page can handle them are
- * lost.
+ * Playwright's `test`, on the site that sites.ts gives the spec. It can also imitate a slow machine, where keys that are
+ * pressed before the page can handle them are lost.
  */
-export const test = base.extend<Slowness>({
+export const test = base.extend<Slowness, { siteServers: SiteServers }>({
+  siteServers: [
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
+    async ({}, use) => {
+      const servers = new SiteServers()
+      await use(servers)
+      await servers.close()
+    },
+    { scope: 'worker' },
+  ],
+  baseURL: async ({ siteServers }, use, { file }) => use(await siteServers.urlFor(file)),
   slowdown: [1, { option: true }],
   context: async ({ context, slowdown }, use) => {
     if (slowdown !== 1)

@@ -1,5 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
 import { editorReady, LESSON, servicesReady } from './page.ts'
+import { expect, test, type Page } from './test.ts'
 
 /**
  * Chooses a WebContainer although its service is unreachable. The page must explain that, and the lab must run anyway.

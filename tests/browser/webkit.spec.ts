@@ -1,6 +1,7 @@
 import fs from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { frozen } from './fixture-site/paths.ts'
 import { SLOW } from './page.ts'
+import { expect, test } from './test.ts'
 import { IPHONE } from './user-agents.ts'
 import { inWebKit } from './webkit.ts'
 
@@ -35,7 +36,7 @@ test('[K22] in WebKit with an iPhone’s user agent, a lesson fails on the start
       await click('//*[@data-testid="editor"]//*[contains(@class, "editor-scrollable")]')
       const selectAll = ['keyDown', 'keyUp'].flatMap((type) => [CONTROL, 'a'].map((value) => ({ type, value })))
       await send('actions', { actions: [{ type: 'key', id: 'keyboard', actions: selectAll }] })
-      await evaluate(paste, fs.readFileSync(`lessons/${LESSON}/solution/orders/main.py`, 'utf8'))
+      await evaluate(paste, fs.readFileSync(frozen(LESSON, 'solution/orders/main.py'), 'utf8'))
       await shows(/list_orders/)
       await check()
       await shows(/All checks pass/)

@@ -4,7 +4,7 @@ import { ROOT } from '../../src/node/system/paths.ts'
 
 export const INDEX = 'docs/README.md'
 
-export const readPage = (file: string): string => fs.readFileSync(path.join(ROOT, file), 'utf8')
+export const readPage = (file: string, root = ROOT): string => fs.readFileSync(path.join(root, file), 'utf8')
 
 /** A link within the project. `file` is relative to the project's root. */
 export interface Link {
@@ -22,8 +22,8 @@ const CODE_OR_LINK =
  * Returns a page's Markdown with new addresses for its links. Where `addressOf` returns null, as for a source file that
  * is not shipped, the link becomes text that names the file.
  */
-export const relinked = (page: string, addressOf: (link: Link) => string | null): string =>
-  readPage(page).replace(CODE_OR_LINK, (whole, ...rest) => {
+export const relinked = (page: string, addressOf: (link: Link) => string | null, root = ROOT): string =>
+  readPage(page, root).replace(CODE_OR_LINK, (whole, ...rest) => {
     const { image, text = '', target } = rest.at(-1) as Record<string, string | undefined>
     if (target === undefined) return whole
     const [name, anchor = ''] = target.split('#')
@@ -33,22 +33,26 @@ export const relinked = (page: string, addressOf: (link: Link) => string | null)
     return text.includes(file) ? text : `${text} (\`${file}\` in Faultline's source)`
   })
 
-function linksOf(page: string): Link[] {
+function linksOf(page: string, root: string): Link[] {
   const links: Link[] = []
-  relinked(page, (link) => {
-    links.push(link)
-    return null
-  })
+  relinked(
+    page,
+    (link) => {
+      links.push(link)
+      return null
+    },
+    root,
+  )
   return links
 }
 
 /** Returns the pages that the index leads to, in its order, and their images. Nothing under lessons/ is ever a page. */
-export function manualFiles(): { pages: string[]; images: string[] } {
+export function manualFiles(root = ROOT): { pages: string[]; images: string[] } {
   const pages = new Set([INDEX])
   const images = new Set<string>()
   for (const page of pages) {
-    for (const { file, isImage } of linksOf(page)) {
-      if (!fs.existsSync(path.join(ROOT, file))) throw new Error(`${page} links to ${file}, which does not exist.`)
+    for (const { file, isImage } of linksOf(page, root)) {
+      if (!fs.existsSync(path.join(root, file))) throw new Error(`${page} links to ${file}, which does not exist.`)
       if (isImage) images.add(file)
       else if (/^(docs\/.+|[^/]+)\.md$/.test(file)) pages.add(file)
     }

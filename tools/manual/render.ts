@@ -11,15 +11,18 @@ md.renderer.rules['code_inline'] = (tokens, i) =>
 type Tokens = ReturnType<typeof md.parse>
 
 /** Renders the docs for a site. `imageAddress` is given an image's path in the project. */
-export function renderManual(imageAddress: (file: string) => string): Manual {
-  const files = manualFiles().pages
+export function renderManual(imageAddress: (file: string) => string, root?: string): Manual {
+  const files = manualFiles(root).pages
   const addressOf = ({ file, anchor, isImage }: Link): string | null => {
     if (isImage) return imageAddress(file)
     if (files.includes(file)) return `#${manualRoute(file, anchor)}`
     // The index lists the pages of each folder.
     return file.startsWith('docs/') && file.endsWith('/') ? `#${manualRoute(INDEX)}` : null
   }
-  const pages = files.map((file) => ({ route: manualRoute(file), sections: sectionsOf(relinked(file, addressOf)) }))
+  const pages = files.map((file) => ({
+    route: manualRoute(file),
+    sections: sectionsOf(relinked(file, addressOf, root)),
+  }))
   showTitles(pages)
   return { pages, contents: contentsOf(pages[0]!) }
 }

@@ -54,3 +54,9 @@ function send(response: ServerResponse, status: number, file?: string): void {
   response.writeHead(status, file ? { 'content-type': contentType(file) } : {})
   response.end(file && response.req.method !== 'HEAD' ? fs.readFileSync(file) : undefined)
 }
+
+/** Returns the files of a site that a host leaves out. .nojekyll is meant only for the host. */
+export function unpublished(rules: HostRules, root: string): string[] {
+  const published = upload(rules, root)
+  return listFiles(root).filter((name) => !published.has(name) && name !== '.nojekyll')
+}
