@@ -70,7 +70,8 @@ test.afterAll(async () => {
 })
 
 async function withTests(page: Page, address = '/'): Promise<void> {
-  await page.goto(address)
+  // Any page has the site's policy, and the first one would play its recorded run.
+  await page.goto(`${address}#/glossary`)
   await page.addScriptTag({ content: await bundleWorker('tests/runtime/host/browser-entry.ts') })
 }
 

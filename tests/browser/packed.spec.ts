@@ -49,7 +49,7 @@ test('[L1] a sandbox that came packed over a network: a run hashes as on Node, a
       const isAgain = name === 'manifest.json' && fetched.includes(name)
       if (request.url().includes('/sandbox/') && !isAgain) fetched.push(name)
     })
-    await page.goto(server.url)
+    await page.goto(`${server.url}#/glossary`)
     await page.addScriptTag({ content: await bundleWorker('tests/runtime/browser-entry.ts') })
     const hashes = await page.evaluate(
       (seeds) => (globalThis as unknown as { sandboxTests: SandboxTests }).sandboxTests.hashes(seeds),

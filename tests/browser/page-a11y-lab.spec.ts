@@ -1,6 +1,6 @@
 import { labelProblems, listen, REFLOWED, reflowProblems, spacingProblems, tabProblems, ZOOMED } from './audit.ts'
 import { violations } from './axe.ts'
-import { chooseLayout, LAPTOP, LESSON, openLesson, openPanel, servicesReady, SLOW } from './page.ts'
+import { chooseLayout, holdSandbox, LAPTOP, LESSON, openLesson, openPanel, servicesReady, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 /** A running lab, for people who use a screen reader, the keyboard or zoom (docs/teaching/ACCESSIBILITY.md). */
@@ -156,6 +156,7 @@ for (const viewport of [ZOOMED, REFLOWED]) {
 }
 
 test('[U43] the only shortcut without a modifier can be turned off', async ({ page }) => {
+  await holdSandbox(page)
   await openLesson(page)
   await page.keyboard.press('?')
   await page.getByRole('checkbox', { name: 'Open this list with the ? key' }).uncheck()
@@ -169,6 +170,7 @@ test('[U43] the only shortcut without a modifier can be turned off', async ({ pa
 })
 
 test('[U43] the editor names the key that lets a screen reader read its code, and remembers it', async ({ page }) => {
+  await holdSandbox(page)
   await openLesson(page)
   const editor = page.getByRole('textbox', { name: /^Code\./ })
   await expect(editor).toHaveAccessibleName(/Alt\+Shift\+F1 for screen reader mode/)

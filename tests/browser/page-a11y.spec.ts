@@ -2,7 +2,7 @@ import { expect, test, type Page } from './test.ts'
 import { writeLink } from '../../src/contract/link-encoding.ts'
 import { violations } from './axe.ts'
 import { withPicker } from './folder-picker.ts'
-import { DESKTOP, editorReady, LESSON, PHONE } from './page.ts'
+import { DESKTOP, editorReady, holdSandbox, LESSON, PHONE } from './page.ts'
 
 /** A link to a run that the page has not seen yet. */
 const SHARED = writeLink({
@@ -49,6 +49,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       })
 
       test('a lesson', async ({ page }) => {
+        await holdSandbox(page)
         await page.goto(LESSON)
         if (name === 'desktop') await editorReady(page)
         else await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeVisible()
@@ -79,6 +80,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       })
 
       test('what opens over a lesson', async ({ page }) => {
+        await holdSandbox(page)
         await page.goto(LESSON)
         await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeVisible()
         await page.keyboard.press('ControlOrMeta+k')
@@ -96,6 +98,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
       if (name === 'phone') {
         test('code and lab as sheets', async ({ page }) => {
+          await holdSandbox(page)
           await page.goto(LESSON)
           await page.getByRole('button', { name: 'Code' }).click()
           await editorReady(page)

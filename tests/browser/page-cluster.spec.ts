@@ -8,6 +8,7 @@ import { runRequest } from '../runtime/labs.ts'
 import { violations } from './axe.ts'
 import {
   editorReady,
+  EMPTY_PAGE,
   LAPTOP,
   openFile,
   openLesson,
@@ -18,6 +19,7 @@ import {
   SLOW,
   typeAtStart,
 } from './page.ts'
+import { allowPythonHelp } from './python-help.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.use({ viewport: LAPTOP, actionTimeout: 30_000 })
@@ -189,6 +191,7 @@ test('[KU11] on a phone, a table scrolls inside the terminal', async ({ page }) 
 })
 
 test('[Y5] with a cluster, the help for Python waits for a Python file', async ({ page }) => {
+  await allowPythonHelp(page)
   await openCluster(page)
   await editorReady(page)
   const hasHelp = () => page.workers().some((worker) => worker.url().includes('ruff'))
@@ -223,7 +226,7 @@ test('[KU10] a rollout under load has the same log in Chromium as in Node', asyn
   const requests = [1, 2, 3].map((seed) => runRequest(FILES, { seed, commands, virtualTime: 30 * SECOND }))
   const expected = await hashesOfRunsInFreshThread(requests)
   expect(new Set(expected).size).toBe(3)
-  await page.goto('/')
+  await page.goto(EMPTY_PAGE)
   await page.addScriptTag({ content: await bundleWorker('tests/runtime/browser-entry.ts') })
   type Tests = { sandboxTests: { hashesOf(requests: RunRequest[]): Promise<string[]> } }
   expect(await page.evaluate((all) => (globalThis as unknown as Tests).sandboxTests.hashesOf(all), requests)).toEqual(

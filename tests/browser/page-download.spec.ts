@@ -9,6 +9,7 @@ import { serve, type RunningServer } from '../../src/publish/site/serve.ts'
 import { violations } from './axe.ts'
 import { downloadForOffline, offlineRow } from './offline.ts'
 import { editorReady, LAPTOP, PHONE, replaceFile, SLOW } from './page.ts'
+import { allowPythonHelp } from './python-help.ts'
 import { expect, test as base, type Page } from './test.ts'
 
 const BASE = '/courses/autumn/'
@@ -83,6 +84,7 @@ test('[K25] a downloaded part runs, debugs, completes and checks without a netwo
   page,
   site,
 }) => {
+  await allowPythonHelp(page)
   await page.addInitScript(() => {
     navigator.storage.persist = async () => (sessionStorage.setItem('asked', 'yes'), false)
   })

@@ -1,5 +1,5 @@
 import { expect, slowDown, test, type Page } from './test.ts'
-import { LESSON, SLOW } from './page.ts'
+import { holdSandbox, LESSON, SLOW } from './page.ts'
 
 /**
  * Opens a lesson whose text is readable while its page is still loading. This script of the page is held back until the
@@ -16,6 +16,8 @@ async function openEarly(page: Page, script: 'react' | 'lesson'): Promise<() => 
   await expect(page.locator('article a[data-file]').first()).toBeVisible()
   return resolve
 }
+
+test.beforeEach(({ context }) => holdSandbox(context))
 
 test('[U2] keys pressed before the page can act on them are pressed again once, with what was typed after them', async ({
   page,

@@ -1,5 +1,7 @@
 import { expect, test } from './test.ts'
-import { code, codeArea, openFile, openLesson, typeAtStart } from './page.ts'
+import { code, codeArea, holdSandbox, openFile, openLesson, typeAtStart } from './page.ts'
+
+test.beforeEach(({ context }) => holdSandbox(context))
 
 test('broken YAML is listed with file, line and way out, marked in the editor, and Run waits for it', async ({
   page,

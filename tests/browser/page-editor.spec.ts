@@ -1,6 +1,6 @@
 import { axeOn } from './axe.ts'
 import { expect, test, type Locator } from './test.ts'
-import { code, codeArea, openLesson, replaceFile } from './page.ts'
+import { code, codeArea, holdSandbox, openLesson, replaceFile } from './page.ts'
 
 /** Returns a widget's background colour: its own, or that of the box that it fills. */
 const ground = (widget: Locator): Promise<string> =>
@@ -12,6 +12,8 @@ const ground = (widget: Locator): Promise<string> =>
     }
     return 'none'
   })
+
+test.beforeEach(({ context }) => holdSandbox(context))
 
 for (const [colorScheme, surface] of [
   ['light', 'rgb(255, 255, 255)'],

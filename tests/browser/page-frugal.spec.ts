@@ -1,4 +1,5 @@
 import { LAPTOP, openFile, openLesson, servicesReady, SLOW, typeAtStart } from './page.ts'
+import { allowPythonHelp } from './python-help.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.use({ viewport: LAPTOP })
@@ -10,6 +11,7 @@ test('[K30] [K31] a small laptop has one sandbox, no Pyright during a check, and
   page,
 }) => {
   test.slow()
+  await allowPythonHelp(page)
   await page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'deviceMemory', { get: () => 4 }))
   await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
   await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()

@@ -1,4 +1,5 @@
 import { codeArea, editorReady, openFile, openLesson, servicesReady, SLOW } from './page.ts'
+import { allowPythonHelp } from './python-help.ts'
 import { expect, test, type Page } from './test.ts'
 
 const clock = (page: Page) => page.getByRole('region', { name: 'Virtual time' }).locator('time')
@@ -60,6 +61,7 @@ test('[U24] a folded lab is not drawn, and is up to date when it is shown again'
 
 test('[Y5] [U24] an unattended drill animates nothing, and loads only what it uses', async ({ page }) => {
   test.slow()
+  await allowPythonHelp(page)
   const asked: string[] = []
   page.on('request', (request) => asked.push(request.url()))
   await page.clock.install()

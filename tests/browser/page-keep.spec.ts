@@ -1,5 +1,7 @@
 import { expect, test } from './test.ts'
-import { code, editorReady, LESSON, openFile, openLesson, typeAtStart } from './page.ts'
+import { code, editorReady, holdSandbox, LESSON, openFile, openLesson, typeAtStart } from './page.ts'
+
+test.beforeEach(({ context }) => holdSandbox(context))
 
 test('a tab closed in mid-edit loses nothing', async ({ page, context }) => {
   await openLesson(page)
@@ -91,6 +93,7 @@ test('two versions that could not hear of each other: nothing is overwritten unt
   browser,
 }) => {
   const context = await browser.newContext()
+  await holdSandbox(context)
   // Without BroadcastChannel, the tabs cannot communicate. Only the stored version number protects the work.
   await context.addInitScript(() => {
     Reflect.deleteProperty(window, 'BroadcastChannel')
@@ -104,7 +107,6 @@ test('two versions that could not hear of each other: nothing is overwritten unt
   await expect(two.getByText('Another tab has saved different edits to this lesson.')).toBeVisible()
   await two.getByRole('button', { name: 'Keep these' }).click()
   await expect(two.getByText('Saved in this browser')).toBeVisible()
-  // Three pages that all get a sandbox ready would take long.
   await Promise.all([one.close(), two.close()])
   const third = await context.newPage()
   await openLesson(third)

@@ -1,5 +1,7 @@
 import { expect, test } from './test.ts'
-import { codeArea, LESSON, openLesson, replaceFile, typeAtStart } from './page.ts'
+import { codeArea, holdSandbox, LESSON, openLesson, replaceFile, typeAtStart } from './page.ts'
+
+test.beforeEach(({ context }) => holdSandbox(context))
 
 test('? lists every key, and typing a question mark into the code does not', async ({ page }) => {
   await openLesson(page)

@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises'
 import { frozen } from './fixture-site/paths.ts'
 import { expect, test, type Page } from './test.ts'
-import { code, openFile, openLesson, replaceFile, servicesReady, SLOW } from './page.ts'
+import { code, holdSandbox, openFile, openLesson, replaceFile, servicesReady, SLOW } from './page.ts'
 
 /** The first experience of a new learner. */
 const FIRST = './#/lesson/01-rest-apis/01-first-endpoint'
@@ -92,6 +92,7 @@ test('what is wrong with compose.yaml is told in two lines, its names as code', 
 })
 
 test('Escape clears the palette first and closes it then', async ({ page }) => {
+  await holdSandbox(page)
   await openLesson(page, FIRST)
   const dialog = page.getByRole('dialog')
   await page.keyboard.press('ControlOrMeta+k')
@@ -109,6 +110,7 @@ test('Escape clears the palette first and closes it then', async ({ page }) => {
 })
 
 test('the comparison shows what differs, and says so where nothing does', async ({ page }) => {
+  await holdSandbox(page)
   await openLesson(page, FIRST)
   const compare = async () => {
     await page.keyboard.press('Alt+s')

@@ -1,3 +1,4 @@
+import { allowPythonHelp } from './python-help.ts'
 import { expect, test, type Page } from './test.ts'
 import { code, codeArea, editorReady, LESSON, openLesson, PHONE, replaceFile, servicesReady, SLOW } from './page.ts'
 
@@ -33,6 +34,8 @@ const errors = (page: Page) => page.getByTestId('editor').locator('.squiggly-err
 async function knowsPython(page: Page): Promise<void> {
   await expect(page.locator('[data-python="ready"]')).toBeVisible(SLOW)
 }
+
+test.beforeEach(({ page }) => allowPythonHelp(page))
 
 test('[Y1] [Y2] completes, explains, checks and formats Python, and leads into a library and back', async ({
   page,

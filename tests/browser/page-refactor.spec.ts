@@ -1,4 +1,5 @@
 import fs from 'node:fs'
+import { allowPythonHelp } from './python-help.ts'
 import { expect, test, type Page } from './test.ts'
 import { code, codeArea, LAPTOP, openFile, openLesson, replaceFile, SLOW } from './page.ts'
 
@@ -19,6 +20,7 @@ async function textOf(page: Page): Promise<string> {
 }
 
 async function withPython(page: Page): Promise<void> {
+  await allowPythonHelp(page)
   await openLesson(page)
   await codeArea(page).click()
   await expect(page.locator('[data-python="ready"]')).toBeVisible(SLOW)

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import { reflowProblems } from './audit.ts'
 import { violations } from './axe.ts'
 import { frozen } from './fixture-site/paths.ts'
-import { LAPTOP, PHONE, SLOW } from './page.ts'
+import { holdSandbox, LAPTOP, PHONE, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 const LESSON = '04-resilience/01-timeouts'
@@ -82,6 +82,7 @@ test('[RV4] a learner points to a bug and proves it, approves another and sees i
 })
 
 test('[RV5] a question comes back the next day if its first answer was wrong', async ({ page }) => {
+  await holdSandbox(page)
   const [right, wrong] = ['.choice[data-right] > summary', '.choice:not([data-right]) > summary']
   const answer = async (lesson: string, ...choices: string[]): Promise<string> => {
     await page.goto(`./#/lesson/${lesson}`)

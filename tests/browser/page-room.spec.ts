@@ -4,6 +4,7 @@ import {
   code,
   codeArea,
   editorReady,
+  holdSandbox,
   LAPTOP,
   LESSON,
   openFile,
@@ -21,15 +22,10 @@ const editor = (page: Page) => page.getByTestId('editor')
 const map = (page: Page) => page.getByRole('region', { name: 'Service map' })
 const tabs = (page: Page) => page.getByRole('tablist', { name: 'Panels' })
 const boxOf = async (part: Locator) => (await part.boundingBox())!
-const withoutLab = (page: Page) =>
-  page.route('**/sandbox/**', (route) => {
-    if (route.request().url().endsWith('manifest.json')) void route.continue()
-  })
-
 test.use({ viewport: LAPTOP })
 
 test('[U9] the lab is below the code on a laptop, and beside it on a monitor', async ({ page }) => {
-  await withoutLab(page)
+  await holdSandbox(page)
   await openLesson(page)
   await openPanel(page, 'Requests')
   const [above, below] = [await boxOf(editor(page)), await boxOf(page.getByRole('tabpanel'))]
@@ -78,7 +74,7 @@ test('[U50] Write shows 24 lines, and the lab rises only while the learner turns
 })
 
 test('[U51] a lesson opens at its task, and an edited file at its top', async ({ page }) => {
-  await withoutLab(page)
+  await holdSandbox(page)
   await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
   await expect.poll(() => linesInView(page)).toEqual(expect.arrayContaining([30, 37, 38]))
   await codeArea(page).click()
@@ -89,7 +85,7 @@ test('[U51] a lesson opens at its task, and an edited file at its top', async ({
 })
 
 test('[U52] a typo in compose.yaml leaves the code its room, and the list of keys unfolds', async ({ page }) => {
-  await withoutLab(page)
+  await holdSandbox(page)
   await openLesson(page)
   await openFile(page, 'compose.yaml')
   await replaceFile(page, `services:\n  db:\n    image: redis\n    depend_on: []\n${'#\n'.repeat(40)}`)
@@ -103,7 +99,7 @@ test('[U52] a typo in compose.yaml leaves the code its room, and the list of key
 })
 
 test('[U9] a boundary can be dragged, and dragging it over the code changes to Watch', async ({ page }) => {
-  await withoutLab(page)
+  await holdSandbox(page)
   await openLesson(page)
   const boundary = page.getByRole('separator', { name: 'Height of the code' })
   const dragTo = async (y: number) => {
@@ -123,7 +119,7 @@ test('[U9] a boundary can be dragged, and dragging it over the code changes to W
 })
 
 test('[U9] the folded text is still folded on the next visit', async ({ page }) => {
-  await withoutLab(page)
+  await holdSandbox(page)
   await openLesson(page)
   await page.keyboard.press('Alt+Shift+t')
   await expect(page.getByRole('article', { name: 'Lesson text' })).toBeHidden()
@@ -136,7 +132,7 @@ test('[U9] the folded text is still folded on the next visit', async ({ page }) 
 })
 
 test('[U25] the layout follows the exercise, until the learner chooses one', async ({ page }) => {
-  await withoutLab(page)
+  await holdSandbox(page)
   await page.goto(BUS)
   const watching = page.locator('.callout-exercise a[data-panel=bus]').first()
   await expect(tabs(page)).toBeVisible()
@@ -159,7 +155,7 @@ test('[U25] the layout follows the exercise, until the learner chooses one', asy
 })
 
 test('[U26] each part can be enlarged, and a link to a hidden part gives the room back', async ({ page }) => {
-  await withoutLab(page)
+  await holdSandbox(page)
   await openLesson(page)
   const parts = { code: editor(page), map: map(page), panel: page.getByRole('tabpanel') }
   for (const [name, part] of Object.entries(parts)) {
@@ -194,7 +190,7 @@ test('[U27] opening a panel moves no tab, and a panel keeps what was typed into 
 })
 
 test('[U28] the first lesson has neither a seed nor a choice of place, and a later one has both', async ({ page }) => {
-  await withoutLab(page)
+  await holdSandbox(page)
   const controls = [page.getByRole('textbox', { name: 'seed' }), page.getByRole('button', { name: /^Labs run/ })]
   await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
   await expect(page.getByRole('region', { name: 'Virtual time' })).toBeVisible()

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { axeOn } from './axe.ts'
-import { LESSON, openLesson, PHONE, SLOW } from './page.ts'
+import { holdSandbox, LESSON, openLesson, PHONE, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 /** Tests the features of a lesson's text. A lesson made for these tests replaces a real one. */
@@ -51,6 +51,7 @@ test("[D3] a prediction is compared with what the learner's own files do", async
 })
 
 test('[D5] reading place and tabs are as they were left', async ({ page }) => {
+  await holdSandbox(page)
   await openLesson(page)
   await text(page).getByRole('radio', { name: 'uv' }).focus()
   await page.keyboard.press('Space')
@@ -68,12 +69,14 @@ test('[D5] reading place and tabs are as they were left', async ({ page }) => {
 })
 
 test('[D4] code can be copied', async ({ page }) => {
+  await holdSandbox(page)
   await openLesson(page)
   await text(page).locator('figure', { hasText: 'python -m pip' }).getByRole('button', { name: 'Copy' }).press('Enter')
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe('python -m pip install httpx2')
 })
 
 test('[D6] on paper the text stands alone, whole and unfolded', async ({ page }) => {
+  await holdSandbox(page)
   await openLesson(page)
   await page.emulateMedia({ media: 'print' })
   for (const shown of [
@@ -121,6 +124,7 @@ test('[D7] a failed check can be copied for an assistant, and a report shows all
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test(`axe finds nothing in any part of a text, ${colorScheme}`, async ({ page }) => {
+    await holdSandbox(page)
     await page.emulateMedia({ colorScheme })
     await openLesson(page, LESSON)
     await text(page).getByText('timeout=0.8', { exact: true }).click()

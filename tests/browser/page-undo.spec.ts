@@ -1,5 +1,5 @@
 import { expect, test, type Page } from './test.ts'
-import { code, codeArea, LESSON, openLesson, PHONE, servicesReady, SLOW, typeAtStart } from './page.ts'
+import { code, codeArea, holdSandbox, LESSON, openLesson, PHONE, servicesReady, SLOW, typeAtStart } from './page.ts'
 
 /** Returns the editor's lines from top to bottom. Their order in the document is arbitrary. */
 const linesOf = async (page: Page): Promise<string[]> => (await code(page).innerText()).split('\n').sort()
@@ -13,6 +13,7 @@ const palette = async (page: Page, words: string): Promise<void> => {
 test('[U1] no key deletes a file; a deletion is undone by its notice and by the palette, with tabs, cursor and Undo', async ({
   page,
 }) => {
+  await holdSandbox(page)
   await openLesson(page)
   await typeAtStart(page, '# mine\n')
   for (const key of ['Alt+Delete', 'Alt+Backspace']) await page.keyboard.press(key)
@@ -41,6 +42,7 @@ test('[U1] no key deletes a file; a deletion is undone by its notice and by the 
 })
 
 test('[U1] a reset of all files is undone whole, also the files that were added', async ({ page }) => {
+  await holdSandbox(page)
   await openLesson(page)
   await typeAtStart(page, '# mine')
   await page.keyboard.press('Alt+n')
@@ -96,6 +98,7 @@ test('[U1] a run that was started again by its own key is brought back with its 
 })
 
 test('[U1] on a phone the notice with Undo leaves the line under the code free', async ({ page }) => {
+  await holdSandbox(page)
   await page.setViewportSize(PHONE)
   await page.goto(LESSON)
   await page.getByRole('button', { name: 'Code', exact: true }).click()

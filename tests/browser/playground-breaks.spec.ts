@@ -2,6 +2,7 @@ import { CAREFUL_ORDERS, CARELESS_SHOP } from '../runtime/careless-shop.ts'
 import { violations } from './axe.ts'
 import { withPicker } from './folder-picker.ts'
 import { code, editorReady, LAPTOP, openFile, replaceFile, SLOW } from './page.ts'
+import { allowPythonHelp } from './python-help.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.use({ viewport: LAPTOP })
@@ -86,6 +87,7 @@ test('[U62] a link to a failure opens at it, and says what broke', async ({ page
 
 test('[PG18] a new check passes without points, and mistakes in it are explained', async ({ page }) => {
   test.setTimeout(400_000)
+  await allowPythonHelp(page)
   const section = await openShop(page)
   const check = page.getByRole('button', { name: 'Check', exact: true }).first()
   const panel = page.getByRole('tabpanel', { name: /^Check/ })

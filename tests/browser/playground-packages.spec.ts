@@ -15,6 +15,7 @@ import {
   servicesReady,
   SLOW,
 } from './page.ts'
+import { allowPythonHelp } from './python-help.ts'
 import { expect, type Page } from './test.ts'
 
 test.use({ viewport: LAPTOP })
@@ -61,6 +62,7 @@ test('[PG14] [PG16] a project installs a package, keeps it, and shares the same 
   index,
   browser,
 }) => {
+  await allowPythonHelp(page)
   await openLesson(page)
   await button(page, 'Open a copy in the playground').click()
   await section(page).waitFor()

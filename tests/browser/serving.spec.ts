@@ -1,6 +1,7 @@
 import { DIST } from '../../src/node/system/paths.ts'
 import { serve } from '../../src/publish/site/serve.ts'
 import { servicesReady } from './page.ts'
+import { allowPythonHelp } from './python-help.ts'
 import { expect, test, type Page } from './test.ts'
 
 /** Collects all errors in a page, and all requests to other hosts. */
@@ -22,6 +23,7 @@ function troublesOf(page: Page, origin: string): string[] {
 
 test('the build works under a sub-path of any host, a lab in it too, and asks nothing of another', async ({ page }) => {
   test.setTimeout(150_000)
+  await allowPythonHelp(page)
   const server = await serve({ root: DIST, port: 4373, base: '/some/sub/path/' })
   try {
     const troubles = troublesOf(page, server.url)

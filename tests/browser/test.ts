@@ -1,4 +1,5 @@
 import { test as base, type BrowserContext, type Page } from '@playwright/test'
+import { withholdPythonHelp } from './python-help.ts'
 import { SiteServers } from './site-servers.ts'
 
 export { expect, type Locator, type Page, type Request } from '@playwright/test'
@@ -9,10 +10,18 @@ export interface Slowness {
 }
 
 /**
- * Playwright's `test`, on the site that sites.ts gives the spec. It can also imitate a slow machine, where keys that are
+ * Playwright's `test`, on the site that sites.ts gives the spec, and without the editor's help for Python. It can also imitate a slow machine, where keys that are
  * pressed before the page can handle them are lost.
  */
 export const test = base.extend<Slowness, { siteServers: SiteServers }>({
+  browser: [
+    async ({ browser }, use) => {
+      // This also reaches the contexts that a test makes itself.
+      browser.on('context', (context) => void withholdPythonHelp(context).catch(() => {}))
+      await use(browser)
+    },
+    { scope: 'worker' },
+  ],
   siteServers: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
     async ({}, use) => {

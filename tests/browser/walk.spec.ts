@@ -12,8 +12,6 @@ test.describe.configure({ timeout: 600_000 })
 
 for (const id of Object.keys(WALKS)) {
   test(`[U17] [U44] ${id} is seen whole and accessible, and what its links promise is in view`, async ({ page }) => {
-    // Pyright and Ruff never arrive. They have their own tests, and would take longer than the lesson.
-    await page.route(/\/editor\/[^/]+$/, () => {})
     const releaseSandbox = await holdSandbox(page)
     await page.goto(`./#/lesson/${id}`)
     await page.getByRole('group', { name: 'Lab' }).waitFor()

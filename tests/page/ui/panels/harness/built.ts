@@ -1,23 +1,40 @@
-import fs from 'node:fs/promises'
-import os from 'node:os'
 import path from 'node:path'
-import { build, preview } from 'vite'
+import { hashFolder, sha256File } from '../../../../../src/node/system/files.ts'
+import { CACHE, ROOT } from '../../../../../src/node/system/paths.ts'
+import { serve } from '../../../../../src/publish/site/serve.ts'
+import { exclusively } from '../../../../../tools/mutex.ts'
+import { hashSources, runStep, type Step } from '../../../../../tools/steps.ts'
 
-/** Builds and serves the harness. The development server would reload pages when it finds a new package. */
+const BUILT = path.join(CACHE, 'panels')
+
+const harnessStep = (): Step => ({
+  name: 'Harness for the panels',
+  inputs: [
+    hashFolder(import.meta.dirname),
+    ...hashSources('tests/page/ui/panels/harness/main.tsx'),
+    // Style sheets import each other.
+    hashFolder(path.join(ROOT, 'src/page/ui')),
+    sha256File(path.join(ROOT, 'package-lock.json')),
+  ],
+  outputs: [path.join(BUILT, 'index.html')],
+  async run() {
+    const { build } = await import('vite')
+    await build({
+      configFile: path.join(import.meta.dirname, 'vite.config.ts'),
+      logLevel: 'error',
+      build: { outDir: BUILT, emptyOutDir: true, chunkSizeWarningLimit: 4000 },
+    })
+  },
+})
+
+/**
+ * Serves the harness, and builds it first if its sources have changed. The development server would reload pages when it
+ * finds a new package.
+ */
 export async function serveHarness(): Promise<{ base: string; close(): Promise<void> }> {
-  const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'faultline-panels-'))
-  const common = {
-    configFile: path.join(import.meta.dirname, 'vite.config.ts'),
-    logLevel: 'error' as const,
-    build: { outDir: folder, emptyOutDir: true, chunkSizeWarningLimit: 4000 },
-  }
-  await build(common)
-  const server = await preview({ ...common, preview: { port: 0, strictPort: false } })
-  return {
-    base: server.resolvedUrls!.local[0]!,
-    async close() {
-      await server.close()
-      await fs.rm(folder, { recursive: true, force: true })
-    },
-  }
+  await exclusively('harness', async () => {
+    await runStep(harnessStep())
+  })
+  const { url, close } = await serve({ root: BUILT, port: 0 })
+  return { base: url, close }
 }
