@@ -164,7 +164,8 @@ describe('what a RabbitMQ tells', () => {
         }
         expect(play.outputs.filter((output) => output.kind === 'exit')).toEqual([])
       }),
-      { numRuns: 100 },
+      // This seed returns a delivery by hand, and then again by its channel.
+      { numRuns: 100, seed: 1797908100 },
     )
   })
 })

@@ -110,7 +110,10 @@ export function replayManually(broker: Broker, from: BusReplay): void {
       broker,
       `RabbitMQ keeps no message that was acknowledged, so ${target.name} cannot read from an offset; its open deliveries go back to it instead`,
     )
-    return requeue(broker, target, [...target.unacked], 'by hand')
+    // Their channels keep the delivery tags. Those must settle nothing now, so copies go back.
+    const copies = [...target.unacked].map((stored) => ({ ...stored }))
+    target.unacked.clear()
+    return requeue(broker, target, copies, 'by hand')
   }
   reportProblem(broker, `RabbitMQ has no offsets: all that waits in ${source.name} moves to ${target.name} instead`)
   for (let stored = takeHead(source); stored !== undefined; stored = takeHead(source)) {

@@ -31,12 +31,15 @@ export function settleAll(broker: Broker, channel: Channel, unacked: Unacked[], 
   unblock(broker, channel)
 }
 
-/** Groups deliveries by queue, without deleted queues. Their consumers have room for new messages again. */
+/**
+ * Groups deliveries by queue, without those of deleted queues and those that were returned by hand. Their consumers
+ * have room for new messages again.
+ */
 function byQueue(unacked: Iterable<Unacked>): Map<Queue, Stored[]> {
   const queues = new Map<Queue, Stored[]>()
   for (const { consumer, queue, stored } of unacked) {
     if (consumer !== null) consumer.held--
-    if (queue.gone) continue
+    if (queue.gone || !queue.unacked.has(stored)) continue
     const list = queues.get(queue)
     if (list === undefined) queues.set(queue, [stored])
     else list.push(stored)
