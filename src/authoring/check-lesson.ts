@@ -30,6 +30,8 @@ export interface CheckOptions {
   only?: string
   /** Run each step and mutant on a single seed, taking turns. The starter and the solution still run on all. */
   quick?: boolean
+  /** Run only the checks that each mutant names, on a single seed. That does not prove that it fails no others. */
+  namedChecks?: boolean
   /** Write the checks that each mutant fails into its mutant.yaml, and those that the starter passes into lesson.md. */
   fix?: boolean
   /** With `fix`, says which mutants' files may be written. By default, all. */
@@ -111,9 +113,10 @@ function seedsFor(
   { kind }: Variant,
   index: number,
   lesson: Lesson,
-  { seeds = lesson.seeds, quick = false }: CheckOptions,
+  { seeds = lesson.seeds, quick = false, namedChecks = false }: CheckOptions,
 ): number[] {
-  return quick && (kind === 'mutant' || kind === 'step') ? seeds.slice(index % seeds.length).slice(0, 1) : seeds
+  const hasOneSeed = kind === 'mutant' ? quick || namedChecks : kind === 'step' && quick
+  return hasOneSeed ? seeds.slice(index % seeds.length).slice(0, 1) : seeds
 }
 
 async function checkVariant(
@@ -132,7 +135,7 @@ async function checkVariant(
     // Authors are shown what a learner with the starter reads.
     ...(variant.kind === 'starter' ? explained(variant.files) : {}),
     ...(options.only === undefined ? {} : { only: options.only }),
-    ...namesFor(variant, lesson),
+    ...namesFor(variant, lesson, options),
   }
   const found = await (options.results ?? noCache)(
     { lesson: host.id, ...request, run: { ...request.run, runId: '' } },
@@ -160,7 +163,8 @@ async function checkVariant(
 }
 
 /** A step runs only the checks that prove it. If it has none yet, any check shows whether its lab starts. */
-function namesFor({ step }: Variant, { checks }: Lesson): { names?: string[] } {
+function namesFor({ kind, fails, step }: Variant, { checks }: Lesson, options: CheckOptions): { names?: string[] } {
+  if (kind === 'mutant' && options.namedChecks) return { names: fails }
   if (!step?.passes) return {}
   const names = [...step.passes, ...(step.next?.checks ?? [])]
   return { names: names.length > 0 ? names : namesOfChecks(checks).slice(0, 1) }

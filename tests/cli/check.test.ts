@@ -288,6 +288,26 @@ describe('faultline check', () => {
     ])
   })
 
+  it('runs only the checks that a mutant names, and still requires that they fail', async () => {
+    const silent = { 'mutants/silent/greeter/main.py': app(', status_code=201', '{}') }
+    const dir = inCourse(
+      lesson({ ...silent, 'mutants/silent/mutant.yaml': 'fails: [test_says_hello]\nhint: Say hello\n' }),
+      lesson({ 'mutants/created/mutant.yaml': 'fails: [test_says_hello]\nhint: Say hello\n' }),
+    )
+    const { code, stdout } = await faultline(dir, 'check', '--jobs', '1', '--named-checks', '--json')
+    const [right, wrong] = (JSON.parse(stdout) as Report).lessons
+    expect(right!.variants.map((v) => [v.name, v.ok, v.checks.map((c) => `${c.id.split('::')[1]} ${c.seed}`)])).toEqual(
+      [
+        ['starter', true, expect.toSatisfy((ran: string[]) => ran.length === 4)],
+        ['solution', true, expect.toSatisfy((ran: string[]) => ran.length === 4)],
+        ['created', true, ['test_status 1']],
+        ['silent', true, ['test_says_hello 2']],
+      ],
+    )
+    expect([code, wrong!.variants[2]!.problems[0]]).toEqual([1, expect.stringContaining('should fail but passes')])
+    expect((await faultline(dir, 'check', '--named-checks', '--fix')).stderr).toContain('cannot be used with')
+  })
+
   it('checks one mutant, some seeds, some checks', async () => {
     const dir = inCourse(lesson())
     const { code, stdout } = await faultline(

@@ -17,7 +17,7 @@ import { UsageError } from '../../contract/usage-error.ts'
 import type { LessonLocation } from '../../node/find-lessons.ts'
 import { dim, mark, say, sayJson, seconds, strong } from '../output/print.ts'
 import { indent, plain } from '../../lib/terminal-text.ts'
-import { CACHE } from '../../node/system/paths.ts'
+import { userCache } from '../../course/lesson/user-cache.ts'
 import { checkingVersion } from '../../node/versions.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
 import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
@@ -50,7 +50,7 @@ type Checking = Omit<CheckCommand, 'withheld'> & { results: Cache; withheld: Wit
 
 /** The maximum number of interpreters. More would gain nothing, and each takes a few hundred megabytes. */
 const MAX_JOBS = 4
-const RESULTS = path.join(CACHE, 'checks')
+const RESULTS = path.join(userCache(), 'checks')
 
 /** `faultline check`: checks whether lessons may land. */
 export async function checkCommand(paths: string[], options: CheckCommand): Promise<number> {

@@ -38,6 +38,12 @@ export function addAuthoringCommands(program: Command, done: Done): void {
       ]),
     )
     .option('--quick', 'check each step and mutant on one seed instead of all')
+    .addOption(
+      new Option('--named-checks', 'run only the checks that each mutant names, on one seed').conflicts([
+        'fix',
+        'only',
+      ]),
+    )
     .option('--learner', 'show what a learner with the starter reads')
     .option(
       '--fix',

@@ -2,6 +2,7 @@ import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { LessonFiles, LessonHost } from '../../authoring/lesson-host.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
+import { BUILT_IN_LESSONS } from '../../course/lesson/course.ts'
 import { loadLesson, readFiles } from '../../course/lesson/load.ts'
 import type { LessonLocation } from '../find-lessons.ts'
 import { withPackagesOrWarn } from '../packages/provide.ts'
@@ -22,7 +23,8 @@ const lessonFilesOnDisk = ({ folder, chosenBy }: LessonLocation): LessonFiles =>
 
 export const lessonHostOnDisk = (place: LessonLocation, world: OutsideWorld | null, pool: SandboxPool): LessonHost => ({
   ...lessonFilesOnDisk(place),
-  id: path.resolve(place.folder),
+  // All copies of Faultline share the results of the built-in lessons.
+  id: path.relative(BUILT_IN_LESSONS, place.folder),
   world,
   withPackages: (files, lab) => withPackagesOrWarn(place.folder, files, lab),
   inSandbox: (task) => pool.run(task, place.folder),
