@@ -112,6 +112,7 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: '100%',
     projects: mode === 'test' ? testProjects() : [],
     environment: 'node',
+    setupFiles: ['tests/setup.ts'],
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },

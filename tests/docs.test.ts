@@ -5,6 +5,8 @@ import { parse } from 'yaml'
 import { specPages } from '../tools/reference/spec.ts'
 import { anchorOf } from '../src/lib/manual.ts'
 
+// @reads README.md SECURITY.md CONTRIBUTING.md
+
 const ROOT = path.resolve(import.meta.dirname, '..')
 const pages = [
   ...fs.globSync('*.md', { cwd: ROOT }),

@@ -5,6 +5,8 @@ import { parseSync, Visitor } from 'vite'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 
+// @reads lessons/
+
 const ROOT = path.resolve(import.meta.dirname, '..')
 
 /** Words that take -ise in British English. A general rule would reject "size" and "prize". */

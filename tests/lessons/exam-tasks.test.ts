@@ -2,13 +2,12 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describe } from 'vitest'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { EXAMS, testLesson } from './suite.ts'
+import { testLesson } from './suite.ts'
 
-const [practice, exam] = EXAMS as [string, string]
+const EXAM = '08-capstone/04-exam'
 
-testLesson(practice)
-// The exam is too long for one batch. These names are those of its batches in tools/testing/suites.ts.
-testLesson(exam, '--mutant', 'all-tasks')
-const tasks = fs.readdirSync(path.join(ROOT, exam, 'tasks'))
+// The exam is too long for one job. These names are those of its batches in tools/testing/jobs.ts.
+testLesson(EXAM, '--mutant', 'all-tasks')
+const tasks = fs.readdirSync(path.join(ROOT, 'lessons', EXAM, 'tasks'))
 for (const [batch, some] of Map.groupBy(tasks, (_, i) => (i % 4) + 1))
-  describe(`batch-${batch}`, () => testLesson(exam, '--mutant', some.join()))
+  describe(`batch-${batch}`, () => testLesson(EXAM, '--mutant', some.join()))

@@ -17,7 +17,8 @@ import { endOf } from '../../src/course/sitting/ending.ts'
 import { editionOf } from '../../src/course/sitting/rules.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { recordOf } from '../course/sitting/quiz.ts'
-import { EXAMS } from './suite.ts'
+
+const EXAMS = ['lessons/08-capstone/03-practice-exam', 'lessons/08-capstone/04-exam']
 
 const [practice, exam] = (await Promise.all(
   EXAMS.map(async (folder) => (await loadLesson(path.join(ROOT, folder))).lesson),

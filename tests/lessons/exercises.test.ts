@@ -136,14 +136,6 @@ async function predicted(lesson: Lesson, files: Texts): Promise<number[]> {
   return happened
 }
 
-it('there is a walk through each lesson', () => {
-  const lessons = fs
-    .globSync('*/*/lesson.md', { cwd: path.join(ROOT, 'lessons') })
-    .map((file) => path.dirname(file))
-    .sort()
-  expect(Object.keys(WALKS)).toEqual(lessons)
-})
-
 for (const [id, { start, solution, predictions = [] }] of Object.entries(WALKS)) {
   it(`[D1] [D3] ${id}: whoever does what the text says gets each exercise ticked, and each prediction has an answer`, async () => {
     const { lesson, problems } = await loadLesson(path.join(ROOT, 'lessons', id))

@@ -1,4 +1,3 @@
-import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../src/contract/events.ts'
@@ -11,6 +10,7 @@ import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { windowAround } from '../../src/views/debugger/index.ts'
+import { LESSONS } from '../../tools/testing/course.ts'
 import { play, record } from '../runtime/debug/recorded.ts'
 
 const runtime = createNodeRuntime()
@@ -49,13 +49,8 @@ const LINKS: Record<string, string[]> = {
   '06-serverless/02-at-least-once': ['bus.deliver -> Packer-1: failures = []'],
 }
 
-const ids = fs
-  .globSync('*/*/lesson.md', { cwd: path.join(ROOT, 'lessons') })
-  .map((file) => path.dirname(file).replaceAll(path.sep, '/'))
-  .sort()
-
 describe('[DB1] with the recorder, a solution does what it does without', () => {
-  it.each(ids)('%s', { timeout: 1_400_000 }, async (id) => {
+  it.each(LESSONS)('%s', { timeout: 1_400_000 }, async (id) => {
     const course = await gradedLessons(ROOT, path.join(ROOT, 'lessons', id))
     const graded = (await course.with(NOTHING_WITHHELD)).get(id)!
     const { lesson } = graded

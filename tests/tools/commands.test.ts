@@ -4,7 +4,6 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { checkNode, projectNode } from '../../src/node/bootstrap/node.mjs'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { playwrightCounts, summary, vitestCounts } from '../../tools/testing/counts.ts'
 import { tempFolder } from './temp.ts'
 
 describe('what a machine needs', () => {
@@ -44,33 +43,5 @@ describe('the faultline command', () => {
     const unknown = faultline('no-such-command')
     expect(unknown.status).not.toBe(0)
     expect([unknown.stdout, unknown.stderr]).toEqual(['', expect.stringContaining('no-such-command')])
-  })
-})
-
-describe('counting tests', () => {
-  it('adds up a report of vitest, broken files included', () => {
-    const folder = tempFolder({
-      'r.json': JSON.stringify({
-        numPassedTests: 5,
-        numFailedTests: 1,
-        testResults: [
-          { status: 'failed', assertionResults: [] },
-          { status: 'failed', assertionResults: [{}] },
-        ],
-      }),
-    })
-    expect(vitestCounts(path.join(folder, 'r.json'), 1)).toEqual({ passed: 5, failed: 2 })
-  })
-
-  it('adds up a report of Playwright', () => {
-    const folder = tempFolder({
-      'r.json': JSON.stringify({ stats: { expected: 3, unexpected: 1, flaky: 1, skipped: 4 }, errors: [{}] }),
-    })
-    expect(playwrightCounts(path.join(folder, 'r.json'), 1)).toEqual({ passed: 3, failed: 3 })
-  })
-
-  it('never calls a crash a success', () => {
-    expect(summary(vitestCounts('/no/report.json', 139))).toBe('0 passed, 1 failed')
-    expect(summary(playwrightCounts('/no/report.json', 1))).toBe('0 passed, 1 failed')
   })
 })

@@ -1,203 +1,165 @@
-import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { ROOT } from '../../src/node/system/paths.ts'
-import { requireCompleteRun, requireOwnCommit, requirePublishedEdition } from '../../tools/release/conditions.ts'
-import { readArguments } from '../../tools/testing/arguments.ts'
-import { expectedSeconds, totalSeconds } from '../../tools/testing/durations.ts'
-import { Inputs } from '../../tools/testing/inputs.ts'
-import { allJobs, named, type Job } from '../../tools/testing/jobs.ts'
-import { inTurns, ROTATION_DAYS, shardsOf } from '../../tools/testing/order.ts'
-import { planRun } from '../../tools/testing/plan.ts'
+import { requireOwnCommit, requirePublishedEdition } from '../../tools/release/conditions.ts'
+import { expectedSeconds, mergedDurations } from '../../tools/testing/durations.ts'
+import { git } from '../../tools/testing/git.ts'
+import { namesText } from '../../tools/testing/print.ts'
 import { Queue } from '../../tools/testing/queue.ts'
-import { Records, type JobRecord } from '../../tools/testing/records.ts'
-import { skipsIn } from '../../tools/testing/skips.ts'
-import { commitAll, shellWith } from '../cli/installed/user.ts'
 import { tempFolder } from './temp.ts'
+import { jobOf, namesOf, project } from './test-project.ts'
 
-const JOBS = allJobs()
-const namesOf = (jobs: Job[]): string[] => jobs.map(({ name }) => name)
-const jobOf = (name: string, tier: Job['tier'] = 'rotating'): Job => ({
-  name,
-  suite: name,
-  tier,
-  runner: 'node',
-  files: [`tests/${name}/it.test.ts`],
-})
+const [a, b, c] = [jobOf('a'), jobOf('b'), jobOf('c', { defersUntil: 'subject/' })]
 
-/** A project with three suites, all of which have passed. */
-function project() {
-  const root = tempFolder({
-    '.gitignore': '*.log\n/out/\n',
-    'tests/a/it.test.ts': "import '../../src/a.ts'\n",
-    'tests/b/it.test.ts': "start(join(SOURCES, 'program.ts'))\nread('tests/c/expected.txt')\n",
-    'tests/c/it.test.ts': "/** Unlike tests/a. */\n// It does not start 'program.ts'.\n",
-    'tests/c/expected.txt': '',
-    'src/a.ts': "import type { T } from './types.ts'\nawait import('./deep.ts')\n",
-    ...Object.fromEntries(['src/deep.ts', 'src/types.ts', 'src/program.ts', 'python/x.py'].map((name) => [name, ''])),
-  })
-  const jobs = [jobOf('a'), jobOf('b'), jobOf('c', 'core')] as const
-  const records = new Records(tempFolder({}))
-  const record = (job: Job, more: Partial<JobRecord> = {}): void =>
-    records.write(job, {
-      inputs: new Inputs(root).digestOf(job),
-      passed: 1,
-      failed: 0,
-      skipped: [],
-      seconds: 1,
-      ended: 5,
-      ...more,
-    })
-  for (const job of jobs) record(job)
-  const plan = (...args: string[]): Job[] =>
-    planRun([...jobs], readArguments(args, {}), { inputs: new Inputs(root), records, day: 0 }).due
-  return {
-    root,
-    jobs,
-    record,
-    edit: (file: string) => fs.appendFileSync(path.join(root, file), '// edited\n'),
-    plan,
-    due: (...args: string[]) => namesOf(plan(...args)),
-    release: () => requireCompleteRun([...jobs], new Inputs(root), records),
-  }
-}
+/** All three jobs use src/deep.ts, but `b` most directly and `a` least. */
+const sample = () =>
+  project(
+    {
+      'tests/a/it.test.ts': "import '../../src/a.ts'\n",
+      'tests/b/it.test.ts': "import '../../src/deep.ts'\n",
+      'tests/c/it.test.ts': "import '../../src/c.ts'\nread('subject/text.txt')\n",
+      'src/a.ts': "import './c.ts'\n",
+      'src/c.ts': "import './deep.ts'\n",
+      'src/deep.ts': '',
+      'subject/text.txt': '',
+    },
+    [a, b, c],
+  )
 
 describe('a run that is repeated', () => {
-  it.each([
-    ['src/deep.ts', ['a']],
-    ['src/program.ts', ['b']],
-    ['tests/c/expected.txt', ['c', 'b']],
-    ['python/x.py', ['c', 'a', 'b']],
-    ['python/new.py', ['c', 'a', 'b']],
-    ['src/types.ts', []],
-    ['python/debug.log', []],
-  ])('after a change of %s runs %j', (file, jobs) => {
-    const { edit, due } = project()
-    edit(file)
-    expect(due()).toEqual(jobs)
+  it('runs what failed and what is named, and for a release what skipped a test', () => {
+    const { record, due } = sample()
+    expect([due(), due('b'), due('--again')]).toEqual([[], ['b'], ['a', 'b', 'c']])
+    record(a, { skipped: ['needs Firefox'] })
+    record(b, { failed: 1 })
+    expect([due(), due('--release')]).toEqual([['b'], ['b', 'a']])
   })
 
-  it('runs what failed or skipped a test, what is named, and in CI the core', () => {
-    const { jobs, record, due } = project()
-    expect([due(), due('b'), due('--again'), due('--minutes=5')]).toEqual([[], ['b'], ['c', 'a', 'b'], ['c']])
-    record(jobs[0], { failed: 1 })
-    record(jobs[1], { skipped: ['needs Firefox'] })
-    expect(due()).toEqual(['a', 'b'])
-  })
-
-  it('notices an input that is written during the run', () => {
-    const { root, jobs } = project()
-    const inputs = new Inputs(root)
-    fs.utimesSync(path.join(root, 'src/deep.ts'), 1, 1)
-    expect(jobs.map((job) => inputs.changedInput(job))).toEqual(['src/deep.ts', undefined, undefined])
-  })
-
-  it('knows what our own suites depend on', () => {
-    const inputs = new Inputs()
-    const of = (suite: string): string[] => inputs.filesOf(named(JOBS, [suite])[0]!)
-    for (const suite of ['lessons-09-ship-it', 'browser-pages', 'package', 'parity', 'postgres'])
-      for (const file of ['src/shell/execute.ts', 'sandbox-templates/fastapi-pair/compose.yaml', 'package-lock.json'])
-        expect(of(suite).includes(file), `${suite}: ${file}`).toBe(true)
-    expect(of('promql').filter((file) => /^(docs|src\/page\/ui|tests\/browser)\//.test(file))).toEqual([])
+  it('defers a part of a job until its subject changes, or until a release', () => {
+    const { edit, record, plan } = sample()
+    const isBrief = (...args: string[]): boolean => plan('c', ...args)[0]!.isBrief
+    edit('src/deep.ts')
+    expect([isBrief(), isBrief('--release')]).toEqual([true, false])
+    edit('subject/text.txt')
+    expect(isBrief()).toBe(false)
+    record(c, { failed: 1 })
+    expect(isBrief()).toBe(false)
+    record(c)
+    expect(isBrief()).toBe(true)
   })
 })
 
-it.each([1, 2, 6])('%i shards have each job once, and take about equally long', (count) => {
-  const shards = shardsOf(JOBS, count)
-  expect(namesOf(shards.flat()).sort()).toEqual([...new Set(namesOf(JOBS))].sort())
-  const seconds = shards.map(totalSeconds)
-  expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.1)
+describe('a machine without records', () => {
+  it('runs what has changed since the passes were saved in the repository, but for a release everything', () => {
+    const { save, moveToNewMachine, edit, plan, due } = sample()
+    expect(save()).toBe(3)
+    moveToNewMachine()
+    expect([due(), due('--release')]).toEqual([[], ['a', 'b', 'c']])
+    edit('src/c.ts')
+    expect(plan()).toMatchObject([{ name: 'a' }, { name: 'c', isBrief: true }])
+  })
+
+  it('starts with what had not passed by then', () => {
+    const { record, save, commit, moveToNewMachine, edit, due } = sample()
+    record(a, { failed: 1 })
+    expect(save()).toBe(2)
+    commit()
+    moveToNewMachine()
+    edit('src/deep.ts')
+    expect(due()).toEqual(['a', 'b', 'c'])
+  })
+
+  it('can run just what a branch affects, by new and removed files too', () => {
+    const { root, commit, moveToNewMachine, edit, plan, due } = sample()
+    commit()
+    git(root, 'branch', 'base')
+    moveToNewMachine()
+    expect(due('--since=base')).toEqual([])
+    edit('subject/text.txt')
+    commit()
+    expect(plan('--since=base')).toMatchObject([{ name: 'c', isBrief: false }])
+    edit('src/c.ts')
+    expect(plan('--since=HEAD')).toMatchObject([{ name: 'c', isBrief: true }, { name: 'a' }])
+    fs.rmSync(path.join(root, 'src/deep.ts'))
+    expect(due('--since=HEAD')).toContain('b')
+    expect(() => due('--since=nowhere')).toThrow('--since nowhere: this clone has no such commit or branch')
+  })
 })
 
 describe('a run with a time limit', () => {
-  const rotating = JOBS.filter(({ tier }) => tier === 'rotating')
-
-  it('covers the package, the solutions and both journeys, even if the time is up', () => {
-    const queue = new Queue(inTurns(JOBS, () => undefined, 0))
-    const taken = JOBS.flatMap(() => queue.take(-1) ?? []).filter(({ tier }) => tier !== 'quick')
-    expect(new Set(taken.map(({ suite }) => suite))).toEqual(
-      new Set([
-        'package',
-        'solutions',
-        'browser-certificate',
-        'browser-school-journey',
-        'released',
-        'browser-released',
-      ]),
-    )
-  })
-
-  it('starts with what failed, and then with what has waited longest', () => {
-    const { jobs, record, edit, due } = project()
-    edit('python/x.py')
-    record(jobs[0], { inputs: 'earlier', ended: 9 })
-    expect(due('--minutes=5')).toEqual(['c', 'b', 'a'])
-    record(jobs[0], { failed: 1, ended: 9 })
+  it('starts with what failed, then what was left last time, then the most directly affected', () => {
+    const { commit, record, records, edit, due } = sample()
+    commit()
+    for (const job of [a, b, c]) record(job)
+    edit('src/deep.ts')
+    expect(due('--minutes=5')).toEqual(['b', 'c', 'a'])
+    records().left = ['a']
+    expect(due('--minutes=5')).toEqual(['a', 'b', 'c'])
+    record(c, { failed: 1 })
     expect(due('--minutes=5')).toEqual(['c', 'a', 'b'])
   })
 
-  it('runs the job that has waited longest, even if the time is up', () => {
-    const { jobs, record, edit, plan } = project()
-    edit('python/x.py')
-    record(jobs[0], { inputs: 'earlier', ended: 9 })
-    const queue = new Queue(plan('--minutes=0'))
-    expect(namesOf(jobs.flatMap(() => queue.take(0) ?? []))).toEqual(['c', 'b'])
+  it('runs the quick tests and the first other job, even if the time is up', () => {
+    const queue = new Queue([jobOf('quick', { isQuick: true }), a, b], 2)
+    expect([1, 2, 3].map(() => namesOf(queue.take(-1)))).toEqual([['quick'], ['a'], []])
   })
 
-  it('reaches every job within the rotation, on machines that keep no records', () => {
-    const share = Math.max(...shardsOf(rotating, ROTATION_DAYS).map(({ length }) => length))
-    const days = Array.from({ length: ROTATION_DAYS }, (_, i) => inTurns(rotating, () => undefined, 20_003 + i))
-    expect(new Set(days.flatMap((order) => order.slice(0, share))).size).toBe(rotating.length)
-  })
-
-  it('starts no job that this machine would not finish in time', () => {
-    const queue = new Queue([jobOf('a'), jobOf('b')])
-    const usual = expectedSeconds(jobOf('a'))
+  it('starts no job that this machine would not finish in time, and names it', () => {
+    const queue = new Queue([a, jobOf('x/b'), jobOf('x/c')], 2)
+    const usual = expectedSeconds(a)
     queue.finish(queue.take(2 * usual)!, 4 * usual)
-    expect([queue.take(2 * usual), namesOf(queue.waiting)]).toEqual([undefined, ['b']])
+    expect([queue.take(2 * usual), namesText(queue.waiting)]).toEqual([undefined, '  x/ b, c'])
   })
 })
 
-it('the batches of a serial suite run one after the other', () => {
-  const queue = new Queue(named(JOBS, ['benchmarks']))
-  const first = queue.take(Infinity)!
-  expect(queue.take(Infinity)).toBeUndefined()
-  queue.finish(first, 1)
-  expect(queue.take(Infinity)?.name).toBe('benchmarks/batch-2')
+describe('the queue', () => {
+  const takeAll = (queue: Queue): string[][] =>
+    Array.from({ length: 9 }, () => namesOf(queue.take(Infinity))).filter((group) => group.length > 0)
+
+  it('gives one process the jobs that can share it, and pairs a browser with Node', () => {
+    const quick = (name: string, runner: 'node' | 'browser') => jobOf(name, { isQuick: true, runner })
+    const jobs = [quick('a', 'node'), quick('b', 'node'), quick('c', 'browser'), quick('d', 'browser'), jobOf('e')]
+    expect(takeAll(new Queue(jobs, 2))).toEqual([['c', 'd'], ['a', 'b'], ['e']])
+  })
+
+  it('keeps the brief and the complete batches of a file apart', () => {
+    const batch = (own: string, isBrief: boolean) => jobOf(own, { file: 'one', batch: { own, all: [] }, isBrief })
+    const jobs = ['a', 'b', 'c', 'd', 'e', 'f'].map((own, i) => batch(own, i % 2 === 0))
+    expect(takeAll(new Queue(jobs, 1))[0]).toEqual(['a', 'c', 'e'])
+  })
+
+  it('runs the jobs of a serial folder one after the other', () => {
+    const queue = new Queue([jobOf('bench/a'), jobOf('bench/b')], 2)
+    const first = queue.take(Infinity)!
+    expect(queue.take(Infinity)).toBeUndefined()
+    queue.finish(first, 1)
+    expect(namesOf(queue.take(Infinity))).toEqual(['bench/b'])
+  })
 })
 
-it('reports tests that skip themselves or are in no batch, but not those of another batch', () => {
-  const assertionResults = ['hops', 'host-hops', 'forgotten'].map((fullName) => ({ fullName, status: 'skipped' }))
-  const testResults = [{ name: path.join(ROOT, 'a.test.ts'), assertionResults }]
-  expect(skipsIn({ testResults }, { own: 'hops', all: ['hops', 'host-hops'] })).toEqual([
-    'a.test.ts › hops',
-    'a.test.ts › forgotten',
-  ])
-  const tests = [{ status: 'skipped', annotations: [{ description: 'no Firefox' }], results: [] }]
-  expect(skipsIn({ suites: [{ file: 'b.spec.ts', specs: [{ title: 'hashes', tests }] }] })).toEqual([
-    'tests/browser/b.spec.ts › hashes: no Firefox',
-  ])
+it('saved durations do not depend on the speed of the machine that saves them', () => {
+  const before = Object.fromEntries(Array.from({ length: 60 }, (_, i) => [`job-${i}`, 8]))
+  const measured = new Map<string, number | undefined>(Object.keys(before).map((name) => [name, 2]))
+  measured.set('job-0', 2.2).set('job-1', 10).set('job-2', undefined).set('new', 1).set('never run', undefined)
+  expect(mergedDurations({ ...before, removed: 5 }, measured)).toEqual({ ...before, 'job-1': 40, new: 4 })
 })
 
 describe('npm run release', () => {
-  it('refuses where no test has run', () => {
-    const env = { ...process.env, TEST_RECORDS: tempFolder({}) }
-    expect(spawnSync(process.execPath, ['tools/release.mjs'], { cwd: ROOT, env, encoding: 'utf8' })).toMatchObject({
-      status: 1,
-      stderr: expect.stringContaining(`not run on these sources (${JOBS.length} jobs)`),
-    })
-  })
-
-  it('accepts a complete run, but no failure, skipped test or later edit', () => {
-    const { jobs, record, edit, release } = project()
+  it('accepts a complete run, but no failure, skipped test, deferred part, saved pass or later edit', () => {
+    const { record, edit, save, moveToNewMachine, release } = sample()
     expect(release).not.toThrow()
-    edit('src/deep.ts')
+    edit('src/a.ts')
     expect(release).toThrow('not run on these sources (1 job): a')
-    record(jobs[0], { failed: 1 })
+    record(a, { failed: 1 })
     expect(release).toThrow('failed (1 job): a')
-    record(jobs[0], { skipped: ['needs Firefox'] })
+    record(a, { skipped: ['needs Firefox'] })
     expect(release).toThrow('skipped tests (1 job): a')
+    record(a)
+    record(c, { isBrief: true })
+    expect(release).toThrow('passed only in brief (1 job): c')
+    expect(save()).toBe(3)
+    moveToNewMachine()
+    expect(release).toThrow('not run on these sources (3 jobs)')
   })
 
   it('refuses lessons that have changed since their last published edition', () => {
@@ -209,14 +171,13 @@ describe('npm run release', () => {
   })
 
   it('refuses uncommitted changes, and a number that another commit has', () => {
-    const { root, edit } = project()
-    const run = shellWith(process.env)
-    commitAll(run, root)
-    run(root, 'git', 'update-ref', 'refs/tags/v1.0.0', 'HEAD')
+    const { root, edit, commit } = sample()
+    commit()
+    git(root, 'update-ref', 'refs/tags/v1.0.0', 'HEAD')
     expect(() => requireOwnCommit(root, '1.0.0')).not.toThrow()
     edit('src/a.ts')
     expect(() => requireOwnCommit(root, '1.0.1')).toThrow('M src/a.ts')
-    commitAll(run, root)
+    commit()
     expect(() => requireOwnCommit(root, '1.0.0')).toThrow('the tag v1.0.0 belongs to commit')
     expect(() => requireOwnCommit(root, '1.0.1')).not.toThrow()
   })

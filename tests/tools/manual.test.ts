@@ -9,6 +9,8 @@ import { manualFiles, readPage } from '../../tools/manual/pages.ts'
 import { renderManual } from '../../tools/manual/render.ts'
 import { foundIn, secretLines } from '../cli/solution-lines.ts'
 
+// @reads README.md SECURITY.md CONTRIBUTING.md
+
 const glob = (pattern: string): string[] => fs.globSync(pattern, { cwd: ROOT })
 const { pages, contents } = renderManual((file) => file)
 const routes = new Set(

@@ -1,43 +1,57 @@
-import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { ROOT } from '../../src/node/system/paths.ts'
 import { readArguments } from '../../tools/testing/arguments.ts'
-import { failuresIn } from '../../tools/testing/failures.ts'
+import { totalSeconds } from '../../tools/testing/durations.ts'
 import { byIsolation } from '../../tools/testing/isolation.ts'
-import { allJobs, named } from '../../tools/testing/jobs.ts'
-import { filesOf, matches, runnerOf, suiteOf, testFiles } from '../../tools/testing/places.ts'
-import { durationText, slowest, slowestText } from '../../tools/testing/slowest.ts'
-import { QUICK, SUITES } from '../../tools/testing/suites.ts'
+import { allJobs, BATCHES, named, SAMPLES } from '../../tools/testing/jobs.ts'
+import { runnerOf, testFiles } from '../../tools/testing/places.ts'
+import { shardsOf } from '../../tools/testing/plan.ts'
+import { namesOf } from './test-project.ts'
+
+// @reads tests/
+
+const JOBS = allJobs()
 
 describe('the test files of the tree', () => {
-  it('are each run by somebody: the quick run or one suite', () => {
-    expect(testFiles().filter((file) => runnerOf(file) === null)).toEqual([])
-    const run = allJobs()
-      .filter(({ runner, batch }) => runner !== 'tools' && batch?.own === batch?.all[0])
-      .flatMap(({ files }) => files)
-    expect(run.toSorted()).toEqual(testFiles())
+  it('are each run by one job, or by one for each batch', () => {
+    const firsts = JOBS.filter(({ runner, batch }) => runner !== 'tools' && batch?.own === batch?.all[0])
+    expect(firsts.map(({ file }) => file).sort()).toEqual(testFiles())
+    expect(new Set(namesOf(JOBS)).size).toBe(JOBS.length)
   })
 
-  it('are there, where the table names them', () => {
-    const files = testFiles()
-    const patterns = [...QUICK, ...SUITES.flatMap((suite) => suite.files)]
-    expect(patterns.filter((pattern) => !files.some((file) => matches(pattern, file)))).toEqual([])
-    expect(SUITES.filter((suite) => filesOf(suite).length === 0)).toEqual([])
+  it('are there, where the tables name them', () => {
+    expect(SAMPLES.filter((name) => !namesOf(JOBS).includes(name))).toEqual([])
+    expect(Object.keys(BATCHES).filter((name) => !JOBS.some((job) => job.name.startsWith(`${name}/`)))).toEqual([])
   })
 
-  it('find their place when they are new', () => {
-    expect(suiteOf('tests/kernel/something-new.test.ts')).toBeNull()
-    expect(suiteOf('tests/browser/page-something-new.spec.ts')?.name).toBe('browser-pages')
-    expect([
-      runnerOf('tests/kernel/x.spec.ts'),
-      runnerOf('tests/browser/x.spec.ts'),
-      runnerOf('tests/kernel/x.test.tsx'),
-    ]).toEqual([null, 'browser', 'node'])
+  it('find their runner when they are new', () => {
+    expect(
+      ['kernel/x.spec.ts', 'browser/x.spec.ts', 'kernel/x.test.tsx'].map((name) => runnerOf(`tests/${name}`)),
+    ).toEqual([null, 'browser', 'node'])
+  })
+
+  it('can be named by their path, a folder or a lesson, but not by a part of a word', () => {
+    expect(namesOf(named(JOBS, ['tests/tools/suites.test.ts']))).toEqual(['tools/suites'])
+    expect(namesOf(named(JOBS, ['tests/tools/']))).toContain('tools/suites')
+    expect(namesOf(named(JOBS, ['08-capstone/02-own-design']))).toContain('browser/walk/08-capstone/02-own-design')
+    expect(() => named(JOBS, ['tools/suite'])).toThrow('No job is called tools/suite')
   })
 })
 
+it('the quick tests have a journey in the browser, and some of every layer', () => {
+  const quick = namesOf(JOBS.filter(({ isQuick }) => isQuick))
+  const folders = new Set(JOBS.flatMap(({ name }) => /^[^/]+\//.exec(name) ?? []))
+  expect([...folders].filter((folder) => !quick.some((name) => name.startsWith(folder)))).toEqual([])
+})
+
+it.each([1, 2, 6])('%i shards have each job once, and take about equally long', (count) => {
+  const shards = shardsOf(JOBS, count)
+  expect(namesOf(shards.flat()).sort()).toEqual(namesOf(JOBS).sort())
+  const seconds = shards.map(totalSeconds)
+  expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.1)
+})
+
 describe('npm run test:all', () => {
-  const [one, two] = SUITES.map(({ name }) => name)
+  const [one, two] = ['kernel', 'parity']
 
   it.each([
     ['-- --minutes 60', ['--minutes', '60'], undefined],
@@ -54,29 +68,12 @@ describe('npm run test:all', () => {
 
   it('runs all without a limit, and refuses what it does not know', () => {
     expect(readArguments([], {})).toEqual({ minutes: Infinity, names: [] })
-    expect(() => named(allJobs(), ['nothing'])).toThrow('There is no suite nothing. The suites: ')
+    expect(() => named(allJobs(), ['nothing'])).toThrow('No job is called nothing. Name a folder')
     expect(() => readArguments(['--minutes', 'ten'], {})).toThrow('--minutes ten: give a number')
     expect(() => readArguments([], { npm_config_minutes: 'true' })).toThrow('give a number')
     for (const shard of ['0/2', '3/2', '2']) expect(() => readArguments(['--shard', shard], {})).toThrow('--shard 2/6')
     expect(() => readArguments([], { npm_config_shard: '1/2' })).toThrow('npm run test:all -- --shard')
   })
-})
-
-it('the slowest test files are told from the reports of both runners', () => {
-  const node = { testResults: [{ name: path.join(ROOT, 'tests/kernel/a.test.ts'), startTime: 1000, endTime: 3500 }] }
-  const test = (duration: number) => ({ tests: [{ results: [{ duration }] }] })
-  const browser = {
-    suites: [{ file: 'b.spec.ts', specs: [test(1000)], suites: [{ file: 'b.spec.ts', specs: [test(4000)] }] }],
-  }
-  expect(slowestText([node, browser])).toBe(
-    'The slowest test files:\n     5.0 s  tests/browser/b.spec.ts\n     2.5 s  tests/kernel/a.test.ts',
-  )
-  expect(slowest([node, browser], 1)).toHaveLength(1)
-})
-
-it('a quick run that exceeds its budget says what to do', () => {
-  expect(durationText(599.9)).toBe('The quick tests took 9 min 59 s.')
-  expect(durationText(601)).toMatch(/took 10 min 1 s, and should take 10 min\..*suites\.ts/)
 })
 
 it('test files share a process unless they, or something that they import, leave state behind', () => {
@@ -102,44 +99,4 @@ it('test files share a process unless they, or something that they import, leave
     sandbox: ['tests/lab.test.ts'],
     isolated: ['tests/mocks.test.ts', 'tests/clocks.test.ts', 'tests/mocked-lab.test.ts', 'tests/toast.test.ts'],
   })
-})
-
-it('the tests that failed are told from the reports of both runners, with what they said', () => {
-  const node = {
-    testResults: [
-      {
-        name: path.join(ROOT, 'tests/kernel/a.test.ts'),
-        status: 'failed',
-        assertionResults: [
-          { status: 'passed', fullName: 'good' },
-          {
-            status: 'failed',
-            fullName: 'a bad one',
-            failureMessages: ['\u001b[31mError: 1 is not 2\u001b[39m\n\n    at a.test.ts:3'],
-          },
-        ],
-      },
-      {
-        name: path.join(ROOT, 'tests/kernel/b.test.ts'),
-        status: 'failed',
-        message: 'does not load',
-        assertionResults: [],
-      },
-    ],
-  }
-  const spec = (title: string, ok: boolean) => ({
-    title,
-    ok,
-    tests: [{ results: [{ errors: ok ? [] : [{ message: 'Timeout' }] }] }],
-  })
-  const browser = {
-    suites: [
-      { file: 'c.spec.ts', specs: [spec('fine', true)], suites: [{ file: 'c.spec.ts', specs: [spec('late', false)] }] },
-    ],
-  }
-  expect(failuresIn([node, browser, {}])).toEqual([
-    '  tests/kernel/a.test.ts › a bad one\n      Error: 1 is not 2\n          at a.test.ts:3',
-    '  tests/kernel/b.test.ts\n      does not load',
-    '  tests/browser/c.spec.ts › late\n      Timeout',
-  ])
 })

@@ -1,15 +1,15 @@
-import { spawnSync } from 'node:child_process'
 import { EditionArchive } from '../../src/course/lesson/edition-archive.ts'
 import { plural } from '../../src/lib/plural.ts'
-import type { Inputs } from '../testing/inputs.ts'
+import { git } from '../testing/git.ts'
+import type { Inputs } from '../testing/inputs/inputs.ts'
 import type { Job } from '../testing/jobs.ts'
 import type { Records } from '../testing/records.ts'
 
 const SHOWN = 8
 
-/** Throws unless every job has passed on these sources, without a skipped test. */
+/** Throws unless every job has passed on these sources, with nothing skipped or deferred. */
 export function requireCompleteRun(jobs: Job[], inputs: Inputs, records: Records): void {
-  const byStatus = Map.groupBy(jobs, (job) => records.status(job, inputs.digestOf(job)))
+  const byStatus = Map.groupBy(jobs, (job) => records.statusForRelease(job, inputs))
   byStatus.delete('passed')
   if (byStatus.size === 0) return
   const lines = [...byStatus].map(([status, some]) => {
@@ -18,21 +18,17 @@ export function requireCompleteRun(jobs: Job[], inputs: Inputs, records: Records
   })
   throw new Error(
     `No release: the complete run has not passed on these sources.\n${lines.join('\n')}\n` +
-      '`npm run test:all` runs just these jobs, and names the tests that fail or are skipped.',
+      '`npm run test:all -- --release` runs just these jobs, and names the tests that fail or are skipped.',
   )
 }
 
 /** Throws unless the sources are those of a commit, and no other commit has been released under this number. */
 export function requireOwnCommit(root: string, version: string): void {
-  const git = (...args: string[]): string | null => {
-    const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' })
-    return status === 0 ? stdout.trimEnd() : null
-  }
-  const changes = git('status', '--porcelain')
-  if (changes === null) throw new Error(`No release: ${root} is not a Git checkout. Make the release in a clone.`)
+  const changes = git(root, 'status', '--porcelain')
+  if (changes === undefined) throw new Error(`No release: ${root} is not a Git checkout. Make the release in a clone.`)
   if (changes !== '') throw new Error(`No release: commit or remove these changes first.\n${changes}`)
-  const tagged = git('rev-parse', '--verify', `refs/tags/v${version}^{commit}`)
-  if (tagged !== null && tagged !== git('rev-parse', 'HEAD'))
+  const tagged = git(root, 'rev-parse', '--verify', `refs/tags/v${version}^{commit}`)
+  if (tagged !== undefined && tagged !== git(root, 'rev-parse', 'HEAD'))
     throw new Error(
       `No release: the tag v${version} belongs to commit ${tagged.slice(0, 8)}. ` +
         'Choose a new number with `npm version --no-git-tag-version NUMBER`, commit it, and run the tests.',

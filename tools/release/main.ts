@@ -7,10 +7,10 @@ import { fail, run } from '../../src/node/bootstrap/run.mjs'
 import { replaceFolder, sha256File } from '../../src/node/system/files.ts'
 import { CACHE, DIST, ROOT } from '../../src/node/system/paths.ts'
 import { faultlineVersion } from '../../src/node/versions.ts'
-import { Inputs } from '../testing/inputs.ts'
+import { Inputs } from '../testing/inputs/inputs.ts'
 import { allJobs, named } from '../testing/jobs.ts'
 import { Records } from '../testing/records.ts'
-import { runJob } from '../testing/run-job.ts'
+import { runGroup } from '../testing/run-group.ts'
 import { requireCompleteRun, requireOwnCommit, requirePublishedEdition } from './conditions.ts'
 
 const { version } = manifest
@@ -41,10 +41,12 @@ async function tool(script: string, ...args: string[]): Promise<void> {
 async function testPackage(file: string): Promise<void> {
   console.log(`Testing ${path.basename(file)} ...`)
   process.env['TEST_PACKAGE'] = file
-  for (const job of named(allJobs(), ['package'])) {
-    const { failed, failures } = await runJob(job, 0, new AbortController().signal)
-    if (failed > 0) throw new Error(`No release: the package fails its tests.\n${failures.join('\n')}`)
-  }
+  const jobs = named(allJobs(), ['cli/installed', 'tools/package-contents']).filter(
+    ({ name }) => !name.endsWith('/from-source'),
+  )
+  const group = jobs.map((job) => ({ ...job, isBrief: false }))
+  const failures = (await runGroup(group, new AbortController().signal)).flatMap((outcome) => outcome.failures)
+  if (failures.length > 0) throw new Error(`No release: the package fails its tests.\n${failures.join('\n')}`)
 }
 
 /** `npm run release`: writes the packages and the site into release/. */

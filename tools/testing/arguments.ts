@@ -1,17 +1,21 @@
 import { parseArgs } from 'node:util'
 
 export interface Wanted {
-  /** The time limit for rotating jobs. */
+  /** The time limit. */
   minutes: number
-  /** The suites or jobs to run; if empty, all. */
+  /** The jobs to run, as `named` reads them; if empty, all. */
   names: string[]
   /** `index` counts from 1. */
   shard?: { index: number; count: number }
   workers?: number
   /** Also run what has passed with the same inputs. */
   again?: boolean
+  /** Only what differs from this commit or branch counts as changed. */
+  since?: string
+  /** Defer nothing, and trust only this machine's records. */
+  release?: boolean
   list?: boolean
-  saveDurations?: boolean
+  save?: boolean
 }
 
 const OPTIONS = {
@@ -20,7 +24,9 @@ const OPTIONS = {
   workers: { type: 'string' },
   again: { type: 'boolean' },
   list: { type: 'boolean' },
-  'save-durations': { type: 'boolean' },
+  since: { type: 'string' },
+  release: { type: 'boolean' },
+  save: { type: 'boolean' },
 } as const
 
 const isNumber = (text: string): boolean => /^\d+(\.\d+)?$/.test(text)
@@ -38,7 +44,7 @@ function readShard(text: string): Wanted['shard'] {
  */
 export function readArguments(args: string[], env: NodeJS.ProcessEnv = process.env): Wanted {
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
-  const lost = Object.keys(OPTIONS).find((name) => name !== 'minutes' && env[`npm_config_${name.replace('-', '_')}`])
+  const lost = Object.keys(OPTIONS).find((name) => name !== 'minutes' && env[`npm_config_${name}`])
   if (lost) throw new Error(`npm has taken --${lost} for itself. Write: npm run test:all -- --${lost}`)
   const ofNpm = env['npm_config_minutes']
   const apart = ofNpm === 'true' && values.minutes === undefined
@@ -54,6 +60,8 @@ export function readArguments(args: string[], env: NodeJS.ProcessEnv = process.e
     workers: values.workers === undefined ? undefined : Number(values.workers),
     again: values.again,
     list: values.list,
-    saveDurations: values['save-durations'],
+    since: values.since,
+    release: values.release,
+    save: values.save,
   }
 }

@@ -1,83 +1,118 @@
-import { filesOf, quickFiles, runnerOf, type Runner } from './places.ts'
-import { SUITES, type Suite } from './suites.ts'
+import { LESSONS } from './course.ts'
+import { savedSeconds } from './durations.ts'
+import type { Place } from './inputs/project-files.ts'
+import { runnerOf, testFiles, type Runner } from './places.ts'
 
-/** The unit that is scheduled, timed and recorded: a part of the quick tests, a suite, or one batch of a suite. */
-export interface Job extends Pick<Suite, 'isSerial'> {
+/** The unit that is selected, timed and recorded: a tool, a test file, or one batch of a test file. */
+export interface Job {
+  /** For tests, the file's path in tests/ without its ending, and then the batch. */
   name: string
-  /** Its suite, or its part of the quick tests. */
-  suite: string
-  /** `quick` runs in `npm test`, `core` in every CI run, and `rotating` when it is its turn. */
-  tier: 'quick' | 'core' | 'rotating'
   runner: Runner | 'tools'
-  /** Test files; or for `tools`, scripts with their arguments. */
-  files: string[]
-  /** Only the tests with the word `own` in their names run. `all` has the words of the whole suite. */
+  /** A test file; or for a tool, a script with its arguments. */
+  file: string
+  /** `npm test` runs it. */
+  isQuick: boolean
+  /** Only the tests with the word `own` in their names run. `all` has the words of the whole file. */
   batch?: { own: string; all: string[] }
+  /** The only lesson that it tests. */
+  lesson?: string
+  /** It leaves out its costliest part (tests/brief.ts) until this folder changes, or until a release. */
+  defersUntil?: Place
+  /** For a tool: the files that it reads. */
+  reads?: RegExp
 }
 
-const TOOLS = {
+/** A Node test file that takes at most this many seconds is quick. So is a new one, until its duration is saved. */
+const QUICK_SECONDS = 1.5
+
+/** These are quick however long they take. */
+export const SAMPLES = [
+  // A learner's journey in the browser.
+  'browser/journey',
+  // The rules for the whole tree, and the cheaper pins of the public surface.
+  ...['docs', 'layering', 'wording', 'surface/schemas', 'surface/school-routes', 'surface/json-output', 'surface/lab'],
+  // Each layer that is slow to test, for real.
+  ...['process/service', 'checks/grade/lab', 'runtime/live-run', 'cli/daily', 'grading/lateness', 'school/step-times'],
+  ...['lessons/sample', 'parity/sample', 'conformance/sample', 'parsers/quick'],
+]
+
+const SCRIPTS = /\.([cm]?ts|tsx|mjs)$|(^|\/)(package(-lock)?|tsconfig)\.json$/
+const PYTHON = /^python\/|^package-lock\.json$/
+const either = (...patterns: RegExp[]): RegExp => new RegExp(patterns.map(({ source }) => source).join('|'))
+
+const TOOLS: [name: string, script: string, reads: RegExp][] = [
+  ['types/typescript', 'node_modules/typescript/bin/tsc -p .', either(SCRIPTS, /^(src|tests|tools)\/.*\.json$/)],
   // The host's package runs on an older Node, so its types are checked separately, without newer features.
-  types: [
-    'node_modules/typescript/bin/tsc -p .',
-    'node_modules/typescript/bin/tsc -p tools/host',
-    'node_modules/pyright/index.js -p python',
-  ],
-  lint: [
-    'node_modules/oxlint/bin/oxlint --deny-warnings',
-    'node_modules/knip/bin/knip.js --no-progress',
-    'tools/testing/lint-python.ts',
-    'tools/format.ts --check',
-  ],
+  ['types/host', 'node_modules/typescript/bin/tsc -p tools/host', SCRIPTS],
+  ['types/python', 'node_modules/pyright/index.js -p python', PYTHON],
+  ['lint/oxlint', 'node_modules/oxlint/bin/oxlint --deny-warnings', either(SCRIPTS, /^\.oxlintrc/)],
+  ['lint/knip', 'node_modules/knip/bin/knip.js --no-progress', either(SCRIPTS, /^knip\.|\.html$|^\.github\//)],
+  ['lint/ruff', 'tools/testing/lint-python.ts', either(PYTHON, /lint-python\.ts$/)],
+  ['lint/format', 'tools/format.ts --check', either(SCRIPTS, PYTHON, /\.css$|^\.oxfmtrc/)],
+]
+
+const NUMBERED = ['batch-1', 'batch-2', 'batch-3', 'batch-4']
+
+type Batch = Pick<Job, 'lesson' | 'defersUntil'> & { own: string }
+const eachLesson = (defers: boolean): Batch[] =>
+  LESSONS.map((id) => ({ own: id, lesson: id, ...(defers && { defersUntil: `lessons/${id}/` }) }))
+
+/** The test files that are split into several jobs, by a word in the names of their tests. */
+export const BATCHES: Record<string, Batch[]> = {
+  'lessons/check': eachLesson(true),
+  'lessons/recordings': eachLesson(false),
+  'lessons/exercises': eachLesson(false),
+  'lessons/exam-tasks': ['all-tasks', ...NUMBERED].map((own) => ({ own, lesson: '08-capstone/04-exam' })),
+  'browser/walk': eachLesson(true),
+  'bench/short': NUMBERED.map((own) => ({ own, defersUntil: 'bench/' })),
 }
 
-/** The folders of tests/ whose quick tests are long enough for a job of their own. */
-const LARGE = ['checks', 'cli', 'course', 'grading', 'page', 'process', 'runtime', 'school', 'servers']
+const nameOf = (file: string): string => file.replace(/^tests\/|\.(test|spec)\.tsx?$/g, '')
 
-export function quickJobs(): Job[] {
-  const job = (name: string, suite: string, runner: Job['runner'], files: string[]): Job => ({
-    name,
-    suite,
-    tier: 'quick',
+function jobsOf(file: string): Job[] {
+  const name = nameOf(file)
+  const runner = runnerOf(file)
+  if (!runner)
+    throw new Error(`${file}: name a test for Node NAME.test.ts, and one for Chromium tests/browser/NAME.spec.ts`)
+  const batches = BATCHES[name]
+  const isQuick = SAMPLES.includes(name) || (runner === 'node' && (savedSeconds(name) ?? 0) <= QUICK_SECONDS)
+  if (!batches) return [{ name, runner, file, isQuick }]
+  const all = batches.map(({ own }) => own)
+  return batches.map(({ own, ...more }) => ({
+    name: `${name}/${own}`,
     runner,
-    files,
-  })
-  const byFolder = Map.groupBy(
-    quickFiles('node'),
-    (file) => LARGE.find((folder) => file.startsWith(`tests/${folder}/`)) ?? 'other',
-  )
-  return [
-    ...Object.entries(TOOLS).map(([name, scripts]) => job(name, name, 'tools', scripts)),
-    ...[...byFolder].map(([folder, files]) => job(`node/${folder}`, 'node', 'node', files)),
-    job('browser', 'browser', 'browser', quickFiles('browser')),
-  ]
-}
-
-function jobsOf(suite: Suite): Job[] {
-  const { name, batches, isCore, isSerial } = suite
-  const files = filesOf(suite)
-  const [runner, ...others] = new Set(files.map(runnerOf))
-  if (!runner || others.length > 0)
-    throw new Error(`tools/testing/suites.ts: ${name} needs test files, either all for Node or all for the browser`)
-  const job: Job = { name, suite: name, tier: isCore ? 'core' : 'rotating', runner, files, isSerial }
-  return batches?.map((own) => ({ ...job, name: `${name}/${own}`, batch: { own, all: batches } })) ?? [job]
+    file,
+    isQuick: false,
+    batch: { own, all },
+    ...more,
+  }))
 }
 
 /** The jobs of the complete run. */
-export const allJobs = (): Job[] => [...quickJobs(), ...SUITES.flatMap(jobsOf)]
+export const allJobs = (): Job[] => [
+  ...TOOLS.map(([name, file, reads]): Job => ({ name, runner: 'tools', file, isQuick: true, reads })),
+  ...testFiles().flatMap(jobsOf),
+]
 
-/** Returns the jobs that have one of these names, or whose suite has; all of them if there are no names. */
+/**
+ * Returns the jobs that have one of these names; all of them if there are none. A name is a runner, a test file, or
+ * any whole part of a job's name, such as a folder or a lesson.
+ */
 export function named(jobs: Job[], names: string[]): Job[] {
-  const has = (job: Job, name: string): boolean => job.name === name || job.suite === name
+  const has = (job: Job, name: string): boolean =>
+    job.runner === name || `/${job.name}/`.includes(`/${nameOf(name.replaceAll('\\', '/')).replace(/\/$/, '')}/`)
   const unknown = names.filter((name) => !jobs.some((job) => has(job, name)))
-  if (unknown.length > 0) {
-    const suites = [...new Set(jobs.map(({ suite }) => suite))]
-    throw new Error(`There is no suite ${unknown.join(', ')}. The suites: ${suites.join(', ')}`)
-  }
+  if (unknown.length > 0)
+    throw new Error(
+      `No job is called ${unknown.join(' or ')}. Name a folder or a file of tests/, or a lesson such as ` +
+        `${LESSONS[0]}. \`npm run test:all -- --list --again\` lists all jobs.`,
+    )
   return jobs.filter((job) => names.length === 0 || names.some((name) => has(job, name)))
 }
 
-/** Matches the names of a batch's tests. `hops` does not match `host-hops`. */
-export const batchPattern = (word: string): RegExp => new RegExp(String.raw`(?<![\w-])${word}(?![\w-])`)
+/** Matches the names of these batches' tests. `hops` does not match `host-hops`. */
+export const batchPattern = (...words: string[]): RegExp =>
+  new RegExp(String.raw`(?<![\w-])(?:${words.join('|')})(?![\w-])`)
 
 /** For the files that belong to a job. */
 export const fileNameOf = (job: Pick<Job, 'name'>): string => job.name.replaceAll('/', '.')

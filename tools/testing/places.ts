@@ -1,7 +1,6 @@
 import path from 'node:path'
 import { listFiles } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { QUICK, SUITES, type Suite } from './suites.ts'
 
 /** Lists the test files, and where each one runs. */
 export type Runner = 'node' | 'browser'
@@ -21,21 +20,10 @@ export const testFiles = (): string[] =>
     .map((name) => `tests/${name}`)
     .filter((name) => /\.(test|spec)\.tsx?$/.test(name)))
 
+/** In `pattern`, `*` stands for any part of a name. */
 export function matches(pattern: string, file: string): boolean {
   if (!pattern.includes('*')) return pattern === file
   if (!file.startsWith(pattern.slice(0, pattern.indexOf('*')))) return false
   const parts = pattern.split('*').map((part) => part.replaceAll(/[.+?^${}()|[\]\\]/g, String.raw`\$&`))
   return new RegExp(`^${parts.join('[^/]*')}$`).test(file)
 }
-
-/** Returns the suite of a test file; null if it belongs to the quick tests. */
-export function suiteOf(file: string, suites: readonly Suite[] = SUITES): Suite | null {
-  if (QUICK.includes(file)) return null
-  return suites.find((suite) => suite.files.some((pattern) => matches(pattern, file))) ?? null
-}
-
-export const quickFiles = (runner: Runner): string[] =>
-  testFiles().filter((file) => runnerOf(file) === runner && suiteOf(file) === null)
-
-export const filesOf = (suite: Suite): string[] =>
-  testFiles().filter((file) => suite.files.some((pattern) => matches(pattern, file)) && suiteOf(file) === suite)

@@ -6,12 +6,12 @@ export interface Report {
   /** Vitest's report */
   testResults?: {
     name: string
-    startTime?: number
     endTime?: number
     status?: string
     message?: string
-    assertionResults?: { status: string; fullName: string; failureMessages?: string[] | null }[]
+    assertionResults?: { status: string; fullName: string; duration?: number; failureMessages?: string[] | null }[]
   }[]
+  startTime?: number
   /** Playwright's report */
   suites?: PlaywrightSuite[]
   errors?: { message?: string }[]
@@ -19,27 +19,64 @@ export interface Report {
 
 interface PlaywrightSuite {
   file: string
-  specs?: PlaywrightSpec[]
+  title?: string
+  specs?: { title: string; tests: PlaywrightTest[] }[]
   suites?: PlaywrightSuite[]
 }
-interface PlaywrightSpec {
-  title?: string
-  ok?: boolean
-  tests: {
-    status?: string
-    annotations?: { description?: string }[]
-    results: { duration?: number; errors?: { message?: string }[] }[]
-  }[]
+interface PlaywrightTest {
+  status?: string
+  annotations?: { description?: string }[]
+  results: { duration?: number; errors?: { message?: string }[] }[]
 }
 
-/** Returns the tests of a file, including those in groups. */
-export const specsIn = ({ specs = [], suites = [] }: PlaywrightSuite): PlaywrightSpec[] => [
-  ...specs,
-  ...suites.flatMap(specsIn),
-]
-export const resultsOf = ({ tests }: PlaywrightSpec): PlaywrightSpec['tests'][number]['results'] =>
-  tests.flatMap(({ results }) => results)
+/** One test of either runner. A file that fails outside its tests has a result without a name. */
+export interface TestResult {
+  /** Relative to the project's root. */
+  file: string
+  name: string
+  status: 'passed' | 'failed' | 'skipped'
+  seconds: number
+  /** Why it failed or was skipped. */
+  message: string
+}
 
-/** Returns the path of a test file, relative to the project's root. */
-export const nodeFile = ({ name }: { name: string }): string => path.relative(ROOT, name).replaceAll('\\', '/')
-export const browserFile = ({ file }: PlaywrightSuite): string => `tests/browser/${file}`
+export const resultsIn = (report: Report): TestResult[] => [...ofVitest(report), ...ofPlaywright(report.suites ?? [])]
+
+/** Files run one after another, so the time since the previous one ended includes a file's imports and hooks. */
+function ofVitest({ testResults = [], startTime }: Report): TestResult[] {
+  const files = testResults.toSorted((a, b) => (a.endTime ?? 0) - (b.endTime ?? 0))
+  return files.flatMap(({ name: absolute, status, message = '', endTime, assertionResults: tests = [] }, i) => {
+    const file = path.relative(ROOT, absolute).replaceAll('\\', '/')
+    const ran = tests.filter((test) => test.status === 'passed' || test.status === 'failed')
+    const elapsed = (endTime ?? 0) - (files[i - 1]?.endTime ?? startTime ?? 0)
+    const overhead = Math.max(0, elapsed - ran.reduce((sum, { duration = 0 }) => sum + duration, 0))
+    const results = tests.map((test): TestResult => ({
+      file,
+      name: test.fullName,
+      status: test.status === 'passed' || test.status === 'failed' ? test.status : 'skipped',
+      seconds: ran.includes(test) ? ((test.duration ?? 0) + overhead / ran.length) / 1000 : 0,
+      message: test.failureMessages?.[0] ?? '',
+    }))
+    const isBroken = status === 'failed' && (message !== '' || results.every((test) => test.status !== 'failed'))
+    return isBroken ? [...results, { file, name: '', status: 'failed', seconds: 0, message }] : results
+  })
+}
+
+const STATUSES: Record<string, TestResult['status']> = { expected: 'passed', skipped: 'skipped' }
+
+/** A test that passes only on a retry has failed. */
+const ofPlaywright = (suites: PlaywrightSuite[]): TestResult[] =>
+  suites.flatMap(({ file, specs = [], suites: inner = [] }) => [
+    ...specs.flatMap(({ title, tests }) =>
+      tests.map(({ status = '', annotations = [], results }) => ({
+        file: `tests/browser/${file}`,
+        name: title,
+        status: STATUSES[status] ?? 'failed',
+        seconds: results.reduce((sum, { duration = 0 }) => sum + duration, 0) / 1000,
+        message:
+          results.flatMap(({ errors = [] }) => errors)[0]?.message ??
+          annotations.flatMap(({ description }) => description ?? []).join(': '),
+      })),
+    ),
+    ...ofPlaywright(inner),
+  ])

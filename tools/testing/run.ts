@@ -1,14 +1,17 @@
 import os from 'node:os'
 import path from 'node:path'
-import { run } from '../../src/node/bootstrap/run.mjs'
-import { ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { plural } from '../../src/lib/plural.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { add, summary } from './counts.ts'
-import type { Inputs } from './inputs.ts'
-import type { Job } from './jobs.ts'
+import { doubtsAbout } from './doubts.ts'
+import { git } from './git.ts'
+import type { Inputs } from './inputs/inputs.ts'
+import type { Outcome } from './outcomes.ts'
+import type { DueJob } from './plan.ts'
+import { prepare } from './prepare.ts'
 import { Queue } from './queue.ts'
 import type { Records } from './records.ts'
-import { logOf, runJob, type Outcome } from './run-job.ts'
+import { logOf, readsOf, runGroup } from './run-group.ts'
 
 /** One for each core, as long as each has the 4 GB that the largest lab needs. */
 const WORKERS = Math.max(1, Math.min(os.availableParallelism(), Math.round(os.totalmem() / 2 ** 32)))
@@ -17,72 +20,68 @@ interface Options {
   inputs: Inputs
   records: Records
   workers?: number
-  /** Rotating jobs start only if they can end before this time, in ms since 1970. */
+  /** Jobs that are not quick start only if they can end before this time, in ms since 1970. */
   deadline?: number
 }
 
-/** Builds in a process of its own, because the bundler never gives its memory back. */
-async function build(jobs: Job[]): Promise<void> {
-  const isQuick = jobs.every(({ tier }) => tier === 'quick')
-  for (const option of isQuick ? ['--local'] : ['--local', '--any-course'])
-    if ((await run(process.execPath, [path.join(ROOT, 'tools/build.ts'), option])) !== 0)
-      throw new Error('The tests cannot run without the build.')
-  if (!isQuick || jobs.some(({ runner }) => runner === 'browser')) process.env['CHROMIUM_PATH'] = ensureChromium()
-}
-
-/** Builds, then runs and records the jobs, with a line for each. Returns those for which there was no time as `left`. */
+/** Builds, then runs and records the jobs, with a line for each group. Returns those that had no time as `left`. */
 export async function runJobs(
-  jobs: Job[],
+  jobs: DueJob[],
   { inputs, records, workers = WORKERS, deadline = Infinity }: Options,
-): Promise<{ outcomes: Outcome[]; left: Job[] }> {
+): Promise<{ outcomes: Outcome[]; left: DueJob[] }> {
   const interrupt = new AbortController()
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => interrupt.abort())
-  const tools = new Queue(jobs.filter(({ runner }) => runner === 'tools'))
-  const tests = new Queue(jobs.filter(({ runner }) => runner !== 'tools'))
+  const commit = git(ROOT, 'rev-parse', 'HEAD')
+  const { tools = [], tests = [] } = Object.groupBy(jobs, ({ runner }) => (runner === 'tools' ? 'tools' : 'tests'))
+  const queue = new Queue(tests, workers)
   const outcomes: Outcome[] = []
   const secondsLeft = (): number => (deadline - Date.now()) / 1000
 
-  function report(job: Job, outcome: Outcome, seconds: number): void {
-    const { passed, failed, skipped } = outcome
-    const count = `${outcomes.push(outcome)}/${jobs.length}`.padStart(7)
-    const minutes = Math.round(Math.min(tests.secondsToGo / workers, secondsLeft()) / 60)
-    const more = failed > 0 ? `; see ${path.relative(ROOT, logOf(job))}` : minutes > 0 ? `; ${minutes} min to go` : ''
-    console.log(
-      `${count} ${failed > 0 ? '✗' : '✓'} ${job.name}: ${summary(outcome, skipped.length)} in ${seconds} s${more}`,
-    )
-    const changed = inputs.changedInput(job)
-    if (changed !== undefined) console.log(`          Not recorded, because ${changed} has changed during the run.`)
-    else records.write(job, { inputs: inputs.digestOf(job), passed, failed, skipped, seconds, ended: Date.now() })
+  function report(group: DueJob[], ended: Outcome[], seconds: number): void {
+    const counts = ended.reduce(add, { passed: 0, failed: 0 })
+    const skipped = ended.flatMap((outcome) => outcome.skipped).length
+    const count = `${outcomes.push(...ended)}/${jobs.length}`.padStart(9)
+    const name = group.length === 1 ? group[0]!.name : `${group[0]!.name} and ${plural(group.length - 1, 'more job')}`
+    const minutes = Math.round(Math.min(queue.secondsToGo, secondsLeft()) / 60)
+    const estimate = minutes > 0 ? `; ${minutes} min to go` : ''
+    const [mark, more] = counts.failed > 0 ? ['✗', `; see ${path.relative(ROOT, logOf(group))}`] : ['✓', estimate]
+    console.log(`${count} ${mark} ${name}: ${summary(counts, skipped)} in ${Math.ceil(seconds)} s${more}`)
   }
 
-  async function work(queue: Queue, worker: number): Promise<void> {
-    for (let job = queue.take(secondsLeft()); job; job = queue.take(secondsLeft())) {
-      const started = performance.now()
-      const outcome = await runJob(job, worker, interrupt.signal)
-      if (interrupt.signal.aborted) return
-      const seconds = Math.ceil((performance.now() - started) / 1000)
-      queue.finish(job, seconds)
-      report(job, outcome, seconds)
+  function record(group: DueJob[], ended: Outcome[]): void {
+    const doubts = doubtsAbout(group, inputs, readsOf(group))
+    for (const [i, job] of group.entries()) {
+      const { passed, failed, skipped, seconds } = ended[i]!
+      const digests = { inputs: inputs.digestOf(job), deferred: inputs.deferredDigestOf(job) }
+      if (doubts.has(job)) console.log(`            ${job.name} is not recorded: ${doubts.get(job)}`)
+      else records.write(job, { ...digests, isBrief: job.isBrief, passed, failed, skipped, seconds, commit })
     }
   }
 
-  // The tools need no build, and the first set-up leaves a core idle.
-  await Promise.all([
-    work(tools, 0),
-    build(jobs).then(() => Promise.all(Array.from({ length: workers }, (_, worker) => work(tests, worker)))),
-  ])
-  if (interrupt.signal.aborted) throw new Error('Interrupted. `npm run test:all` continues with what has not passed.')
-  return { outcomes, left: tests.waiting }
-}
+  async function run(group: DueJob[]): Promise<number> {
+    const started = performance.now()
+    const ended = await runGroup(group, interrupt.signal)
+    const seconds = (performance.now() - started) / 1000
+    if (interrupt.signal.aborted) return seconds
+    report(group, ended, seconds)
+    record(group, ended)
+    return seconds
+  }
 
-/** Prints the skipped and the failed tests, then the count, and sets the exit code. */
-export function conclude(outcomes: Outcome[]): void {
-  const skipped = [...new Set(outcomes.flatMap((outcome) => outcome.skipped))]
-  if (skipped.length > 0)
-    console.log(`\nSkipped (docs/contributing/TESTING.md lists what they need):\n  ${skipped.join('\n  ')}`)
-  const failures = outcomes.flatMap((outcome) => outcome.failures)
-  if (failures.length > 0) console.log(`\nFailed:\n${failures.join('\n')}`)
-  const counts = outcomes.reduce(add, { passed: 0, failed: 0 })
-  console.log(`\n${summary(counts, skipped.length)}`)
-  process.exitCode = counts.failed === 0 ? 0 : 1
+  async function runTools(): Promise<void> {
+    for (const job of tools) if (!interrupt.signal.aborted) await run([job])
+  }
+
+  async function runTests(): Promise<void> {
+    for (let group; !interrupt.signal.aborted && (group = queue.take(secondsLeft()));)
+      queue.finish(group, await run(group))
+  }
+
+  // The tools need no build, so the first worker runs them meanwhile.
+  const prepared = prepare(jobs, inputs)
+  await Promise.all(
+    Array.from({ length: workers }, (_, worker) => Promise.all([prepared, worker === 0 && runTools()]).then(runTests)),
+  )
+  if (interrupt.signal.aborted) throw new Error('Interrupted. `npm run test:all` continues with what has not passed.')
+  return { outcomes, left: queue.waiting }
 }

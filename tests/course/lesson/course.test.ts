@@ -14,6 +14,8 @@ import { folder } from '../../cli/faultline.ts'
 import { EditionArchive } from '../../../src/course/lesson/edition-archive.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 
+// @reads lessons/
+
 const made: ReturnType<typeof folder>[] = []
 afterEach(() => made.splice(0).forEach((one) => one.remove()))
 

@@ -6,6 +6,8 @@ import { unsafeMarkupIn } from '../../../src/course/lesson/untrusted/markup.ts'
 import { readUntrusted, type Surroundings } from '../../../src/course/lesson/untrusted/read-folder.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 
+// @reads lessons/
+
 const WORLD = 'export const handlers = []\n'
 const around: Surroundings = {
   templates: await readTemplates([ROOT]),

@@ -7,6 +7,8 @@ import { readLab } from '../../../src/lab/read-lab.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import { actionOf, newSteps, stepOf } from '../../../src/page/ui/review/steps.ts'
 
+// @reads lessons/
+
 const lessons = await loadLessons(ROOT)
 const all = lessons.flatMap(({ lesson, reviews = [] }) =>
   reviews.map((review) => {

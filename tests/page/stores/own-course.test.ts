@@ -9,6 +9,8 @@ import { awardsOf, dueTo, evidenceOf, isEarned } from '../../../src/page/stores/
 import { objectionTo } from '../../../src/page/stores/certificate/claims.ts'
 import type { LessonProgress } from '../../../src/page/stores/index.ts'
 
+// @reads lessons/
+
 const RELEASED = JSON.parse(fs.readFileSync(path.join(ROOT, 'tests/surface/released/own-course.json'), 'utf8')) as {
   edition: string
 } & Record<'skills' | 'core' | 'further', string[]>

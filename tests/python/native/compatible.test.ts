@@ -9,6 +9,8 @@ import { ROOT } from '../../../src/node/system/paths.ts'
 import { OLDEST_PYTHON } from '../../../src/lab/export/readme.ts'
 import { folder } from '../../cli/faultline.ts'
 
+// @reads lessons/
+
 /** An export's services run in containers, but its checks and their fixture run on the learner's own Python. */
 const { plugin } = await readKit()
 const fixture = Object.fromEntries(Object.entries(plugin).map(([name, text]) => [`faultline/${name}`, text]))

@@ -7,6 +7,8 @@ import { withRules, type Ruff } from '../../../../src/page/ui/editor/python/ruff
 import { readLessons } from '../../../../tools/vite/lessons.ts'
 import { ROOT } from './pyright.ts'
 
+// @reads lessons/
+
 const FOLDER = path.join(ROOT, 'public', 'editor')
 let ruff: ReturnType<typeof withRules>
 beforeAll(async () => {

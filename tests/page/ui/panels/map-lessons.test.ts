@@ -10,6 +10,8 @@ import { place } from '../../../../src/page/ui/panels/map/layout.ts'
 import { picture } from '../../../../src/page/ui/panels/map/map-content.ts'
 import { faults, topology } from '../../../../src/views/reducers/index.ts'
 
+// @reads lessons/
+
 const lessons = (await loadLessons(ROOT)).map(({ lesson }) => {
   const lab = readLab(lesson.start).lab!
   const asked = lesson.requests.map(({ url }) => url)

@@ -1,3 +1,0 @@
-import { partIsAsItSays } from './suite.ts'
-
-partIsAsItSays('01-rest-apis')

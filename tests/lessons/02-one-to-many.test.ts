@@ -1,3 +1,0 @@
-import { partIsAsItSays } from './suite.ts'
-
-partIsAsItSays('02-one-to-many')

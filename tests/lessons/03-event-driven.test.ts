@@ -1,3 +1,0 @@
-import { partIsAsItSays } from './suite.ts'
-
-partIsAsItSays('03-event-driven')

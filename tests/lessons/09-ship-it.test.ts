@@ -1,3 +1,0 @@
-import { partIsAsItSays } from './suite.ts'
-
-partIsAsItSays('09-ship-it')

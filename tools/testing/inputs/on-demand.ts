@@ -1,0 +1,35 @@
+/**
+ * Parts of the product that load only when somebody asks for them: each command, the school, and the editor for
+ * lessons. They are inputs of a job only if its tests name them.
+ */
+const PARTS: [folder: RegExp, word: string][] = [
+  [/^src\/(?:page\/[^/]+\/)?school\//, 'school'],
+  [/^src\/page\/(?:authoring\/|app\/authoring\.tsx$)/, 'author'],
+]
+
+const PROGRAM = 'src/cli/program/'
+const COMMANDS = 'src/cli/commands/'
+/** Where src/cli/program starts to define a command. */
+const COMMAND = /(?:\.command\(|Command\(program, )'([\w-]+)/g
+
+/** Returns the word by which a test asks for a file, if that belongs to such a part. */
+export const wordForPart = (file: string): string | undefined => PARTS.find(([folder]) => folder.test(file))?.[1]
+
+/**
+ * Returns the words by which a test asks for `target`, which the script `file` loads on demand. None means that
+ * any use of the script may load it.
+ */
+export function wordsFor(target: string, file: string, code: string): string[] {
+  const part = wordForPart(target)
+  if (!file.startsWith(PROGRAM) || !target.startsWith(COMMANDS)) return part && part !== wordForPart(file) ? [part] : []
+  const name = target.slice(COMMANDS.length)
+  // A module is named after its command, and may also serve others.
+  const [, ...parts] = code.split(COMMAND)
+  return [name.split(/[-.]/)[0]!, ...parts.filter((_, i) => i % 2 === 0 && parts[i + 1]!.includes(`/${name}'`))]
+}
+
+/** Returns the words with which a test may ask for something: those that start a string or follow `faultline`. */
+export const wordsIn = (code: string): string[] => [
+  ...(code.match(/(?<=(?<!scope: )['"`]|faultline )[a-z][a-z-]+(?=['"` ])/g) ?? []),
+  ...PARTS.map(([, word]) => word).filter((word) => code.toLowerCase().includes(word)),
+]

@@ -1,0 +1,43 @@
+import { add, summary } from './counts.ts'
+import type { Job } from './jobs.ts'
+import type { Outcome } from './outcomes.ts'
+
+export const minutesText = (seconds: number): string => `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`
+
+/** The minutes that `npm test` should take after `npm start`, on two cores. Machines differ, so no run fails over it. */
+const BUDGET = 5
+
+export function durationText(seconds: number): string {
+  const took = `The quick tests took ${minutesText(seconds)}`
+  return seconds <= 60 * BUDGET
+    ? `${took}.`
+    : `${took}, and should take ${BUDGET} min without the set-up. Unless this machine is slow or busy, speed up the ` +
+        'slowest jobs, or run `npm run test:all -- --save`, which takes new slow files out of the quick tests.'
+}
+
+export const slowestText = (outcomes: Pick<Outcome, 'job' | 'seconds'>[], count = 5): string =>
+  [
+    'The slowest jobs:',
+    ...outcomes
+      .toSorted((a, b) => b.seconds - a.seconds)
+      .slice(0, count)
+      .map(({ job, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${job.name}`),
+  ].join('\n')
+
+/** Names jobs in a line for each folder. */
+export const namesText = (jobs: Job[]): string =>
+  [...Map.groupBy(jobs.map(({ name }) => name).sort(), (name) => name.replace(/[^/]*$/, ''))]
+    .map(([folder, names]) => `  ${folder} ${names.map((name) => name.slice(folder.length)).join(', ')}`)
+    .join('\n')
+
+/** Prints the skipped and the failed tests, then the count, and sets the exit code. */
+export function conclude(outcomes: Outcome[]): void {
+  const skipped = [...new Set(outcomes.flatMap((outcome) => outcome.skipped))]
+  if (skipped.length > 0)
+    console.log(`\nSkipped (docs/contributing/TESTING.md lists what they need):\n  ${skipped.join('\n  ')}`)
+  const failures = [...new Set(outcomes.flatMap((outcome) => outcome.failures))]
+  if (failures.length > 0) console.log(`\nFailed:\n${failures.join('\n')}`)
+  const counts = outcomes.reduce(add, { passed: 0, failed: 0 })
+  console.log(`\n${summary(counts, skipped.length)}`)
+  process.exitCode = counts.failed === 0 ? 0 : 1
+}
