@@ -1,4 +1,7 @@
+import fs from 'node:fs'
+import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { ROOT } from '../../src/node/system/paths.ts'
 import { readArguments } from '../../tools/testing/arguments.ts'
 import { totalSeconds } from '../../tools/testing/durations.ts'
 import { byIsolation } from '../../tools/testing/isolation.ts'
@@ -39,8 +42,8 @@ describe('the test files of the tree', () => {
 
 it('the quick tests have a journey in the browser, and some of every layer', () => {
   const quick = namesOf(JOBS.filter(({ isQuick }) => isQuick))
-  const folders = new Set(JOBS.flatMap(({ name }) => /^[^/]+\//.exec(name) ?? []))
-  expect([...folders].filter((folder) => !quick.some((name) => name.startsWith(folder)))).toEqual([])
+  const folders = [...fs.readdirSync(path.join(ROOT, 'src')), 'python', 'lessons', 'tools', 'surface', 'browser']
+  expect(folders.filter((folder) => !quick.some((name) => name.startsWith(`${folder}/`)))).toEqual([])
 })
 
 it.each([1, 2, 6])('%i shards have each job once, and take about equally long', (count) => {

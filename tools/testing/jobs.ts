@@ -33,7 +33,7 @@ export const SAMPLES = [
   ...['docs', 'layering', 'wording', 'surface/schemas', 'surface/school-routes', 'surface/json-output', 'surface/lab'],
   // Each layer that is slow to test, for real.
   ...['process/service', 'checks/grade/lab', 'runtime/live-run', 'cli/daily', 'grading/lateness', 'school/step-times'],
-  ...['lessons/sample', 'parity/sample', 'conformance/sample', 'parsers/quick'],
+  ...['lessons/sample', 'parity/sample', 'conformance/sample', 'parsers/quick', 'shell/limits'],
 ]
 
 const SCRIPTS = /\.([cm]?ts|tsx|mjs)$|(^|\/)(package(-lock)?|tsconfig)\.json$/

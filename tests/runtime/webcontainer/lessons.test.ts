@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto'
-import { existsSync, globSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { chosenRuntime } from '../../../src/page/app/chosen-runtime.ts'
@@ -15,15 +14,19 @@ import { fakeRuntime } from '../../page/ui/fake-runtime.ts'
 import { createDouble } from './double.ts'
 import { packHost, runtimeInDouble, type PackedHost } from './in-double.ts'
 
-const LESSONS = path.join(ROOT, 'lessons')
-/** Drills and exams have no checks, and their sittings always run in the page. */
-const all = globSync('*/*/lesson.md', { cwd: LESSONS })
-  .map((file) => path.dirname(file))
-  .filter((id) => existsSync(path.join(LESSONS, id, 'checks')))
-  .sort()
+/** The first lesson of each part that has checks. Drills and exams have none, and always run in the page. */
+const FIRST_OF_EACH_PART = [
+  '01-rest-apis/00-before-you-start',
+  '02-one-to-many/00-when-to-split',
+  '03-event-driven/00-queues',
+  '04-resilience/01-timeouts',
+  '05-observability/01-logs',
+  '06-serverless/01-functions',
+  '07-models/01-serving',
+  '08-capstone/02-own-design',
+]
 /** In this part, edits do not restart a service, so it has a test of its own. */
-const SHIP_IT = '09-ship-it'
-const firstOfEachPart = all.filter((id, i) => ![SHIP_IT, path.dirname(all[i - 1] ?? '')].includes(path.dirname(id)))
+const CLUSTER = '09-ship-it/02-pods'
 /** It needs optional files of the sandbox, as does the first lesson on models. */
 const DATABASE = '02-one-to-many/06-database'
 
@@ -51,7 +54,7 @@ async function open(written: Lesson): Promise<LessonStores> {
       ...ports,
       newId: randomUUID,
       readLab,
-      loadWorld: async () => (await loadWorld(path.join(LESSONS, lesson.id))) ?? undefined,
+      loadWorld: async () => (await loadWorld(path.join(ROOT, 'lessons', lesson.id))) ?? undefined,
       runtimeFor: (choice, tell) =>
         chosenRuntime(
           choice,
@@ -65,11 +68,11 @@ async function open(written: Lesson): Promise<LessonStores> {
   return app.openLesson(lesson)
 }
 
-it.each([...firstOfEachPart, DATABASE])(
+it.each([...FIRST_OF_EACH_PART, DATABASE])(
   '[W7] [W8] %s can be done in a WebContainer: Run, a request, an edit, Check',
   { timeout: 300_000 },
   async (id) => {
-    const { lesson, problems } = await loadLesson(path.join(LESSONS, id))
+    const { lesson, problems } = await loadLesson(path.join(ROOT, 'lessons', id))
     expect(problems).toEqual([])
     const { run, checks, workspace, dispose } = await open(lesson)
     const happened = (kind: string) => run.getState().events.filter((event) => event.kind === kind)
@@ -104,7 +107,7 @@ it.each([...firstOfEachPart, DATABASE])(
 )
 
 it('[W7] [W8] a cluster runs in a WebContainer, and can be checked there', { timeout: 300_000 }, async () => {
-  const { lesson } = await loadLesson(path.join(LESSONS, SHIP_IT, '02-pods'))
+  const { lesson } = await loadLesson(path.join(ROOT, 'lessons', CLUSTER))
   const { run, checks, workspace, dispose } = await open(lesson)
   await run.getState().start()
   expect(run.getState()).toMatchObject({ status: 'running', failure: null, fallback: null })

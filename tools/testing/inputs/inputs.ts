@@ -31,7 +31,7 @@ export class Inputs {
   digestOf(job: Job): string {
     if (!this.#digests.has(job.name)) {
       const lines = [...this.#of(job).keys()].map((place) =>
-        job.lesson && /^tests\/.*\.ts$/.test(place)
+        job.lesson && /^tests\/.*\.ts$/.test(place) && this.#project.has(place)
           ? `${place} ${sha256(onlyFor(job.lesson, this.#project.read(place)))}`
           : this.#hashOf(place),
       )
