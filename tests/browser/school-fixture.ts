@@ -4,7 +4,9 @@ import path from 'node:path'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from '@playwright/test'
+import { embeddedIn } from '../../src/school/ops/data-folder.ts'
 import { MAIN } from '../cli/faultline.ts'
+import { cloneDatabase } from '../school/template.ts'
 import { LAPTOP } from './page.ts'
 
 export interface RunningSchool {
@@ -18,12 +20,21 @@ export interface RunningSchool {
 /** Their labs would otherwise keep running during later tests. */
 const devices: BrowserContext[] = []
 
-/** Runs `faultline serve` on a course of these built-in lessons. `files` go into its folder, beside lessons/. */
+interface Start {
+  flags?: string[]
+  /** These go into its folder, beside lessons/. */
+  files?: Record<string, string>
+  /** If true, the school makes its own database, as it does for a new user. */
+  isFromNothing?: boolean
+}
+
+/** Runs `faultline serve` on a course of these built-in lessons. */
 export async function startSchool(
   lessons: string[],
-  { flags = [], files = {} }: { flags?: string[]; files?: Record<string, string> } = {},
+  { flags = [], files = {}, isFromNothing = false }: Start = {},
 ): Promise<RunningSchool> {
   const root = fs.mkdtempSync(path.join(os.tmpdir(), 'school-'))
+  if (!isFromNothing) await cloneDatabase(embeddedIn(path.join(root, 'data')))
   const parts = [{ title: 'First steps', lessons: lessons.map((id) => `faultline/${id}`) }]
   async function serve(written: Record<string, string>, ...more: string[]) {
     for (const [name, text] of Object.entries(written)) {

@@ -24,7 +24,7 @@ function course(): Record<string, string> {
 let school: RunningSchool
 test.beforeAll(async () => {
   test.setTimeout(600_000)
-  school = await startSchool([], { files: course() })
+  school = await startSchool([], { files: course(), isFromNothing: true })
 })
 test.afterAll(() => school.stop())
 

@@ -8,6 +8,7 @@ import { readFiles } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import type { SignedIn, Submission } from '../../src/contract/school.ts'
 import type { ClassPolicies, LearnerInLesson } from '../../src/contract/school-teach.ts'
+import { MAIN } from '../cli/faultline.ts'
 import { code, openLesson, SLOW, typeAtStart } from './page.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
 import { review } from './school-review.ts'
@@ -235,7 +236,7 @@ test('[SC27] [SC28] [SC29] a certificate verifies until it is withdrawn or revok
   await download.saveAs(badge)
   async function verifyCommand(): Promise<string> {
     fs.writeFileSync(issuer, await (await fetch(`${school.origin}/certificates/issuer.json`)).text())
-    const command = [path.join(ROOT, 'src/cli/main.ts'), 'verify', badge, '--issuer', issuer]
+    const command = [MAIN, 'verify', badge, '--issuer', issuer]
     return spawnSync(process.execPath, command, { encoding: 'utf8' }).stdout
   }
   expect(await verifyCommand()).toContain('This badge is genuine.')

@@ -16,6 +16,7 @@ import { openQueue } from '../../src/school/pg-boss.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
 import { folder } from '../cli/faultline.ts'
 import { LESSON, useSchool } from './fixture.ts'
+import { cloneDatabase } from './template.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
@@ -51,6 +52,8 @@ async function contentsOf(db: Db): Promise<Record<string, string[]>> {
   return { ...all, jobs: await read(sql`select name, data, priority, group_id from pgboss.job`) }
 }
 
+const emptyDatabase = () => cloneDatabase(at(randomUUID()), 'empty')
+
 async function inEmpty(
   place: DatabaseLocation,
   use: (db: Db, restore: (name: string) => Promise<void>) => Promise<void>,
@@ -71,7 +74,7 @@ it('[SC59] restores every row and waiting job, and nothing from a file that is n
   fs.writeFileSync(at('newer'), gzipSync('{"faultlineBackup": 1, "migration": "999-later"}\n'))
   const original = await contentsOf(test.school.db)
   expect([original['users']!.length, original['jobs']!.length]).toEqual([61, 1])
-  await inEmpty({}, async (db, restore) => {
+  await inEmpty(await emptyDatabase(), async (db, restore) => {
     await expect(restore('short')).rejects.toThrow('not a complete backup')
     await expect(restore('text')).rejects.toThrow('not a complete backup')
     await expect(restore('newer')).rejects.toThrow('a newer Faultline')
@@ -82,7 +85,7 @@ it('[SC59] restores every row and waiting job, and nothing from a file that is n
 })
 
 it('[SC59] restores the backup of an earlier version, which can then be upgraded', async () => {
-  await inEmpty({}, async (db) => {
+  await inEmpty(await emptyDatabase(), async (db) => {
     await migrate(db, '001-accounts-and-grades')
     await db
       .insertInto('classes')
@@ -90,7 +93,7 @@ it('[SC59] restores the backup of an earlier version, which can then be upgraded
       .execute()
     await writeBackup(db, at('earlier'))
   })
-  await inEmpty({}, async (db, restore) => {
+  await inEmpty(await emptyDatabase(), async (db, restore) => {
     await restore('earlier')
     await migrate(db)
     expect(await db.selectFrom('classes').select('name').execute()).toEqual([{ name: 'Earlier' }])
@@ -103,7 +106,7 @@ it.skipIf(whyNoPostgres())('[SC59] moves a school to PostgreSQL and back (needs 
     await restore('first')
     await writeBackup(db, at('second'))
   }).finally(() => postgres.end())
-  await inEmpty({}, async (db, restore) => {
+  await inEmpty(await emptyDatabase(), async (db, restore) => {
     await restore('second')
     expect(await contentsOf(db)).toEqual(await contentsOf(test.school.db))
   })

@@ -30,9 +30,11 @@ import { ROUTES } from '../../src/school/routes.ts'
 import { openSchool } from '../../src/school/school.ts'
 import { gradeSubmission, startGrading } from '../../src/school/submissions/grading.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
+import { skipProof } from './editions.ts'
 import { HELLO, helloFolder, secretCheck, SOLVED } from './lesson-folders.ts'
 import { LESSON, ORIGIN, TestSchool, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
+import { cloneDatabase } from './template.ts'
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 240_000 })
 
@@ -51,6 +53,13 @@ async function proved(one: Class, folder: LessonFolder, basedOn: number | null =
   const { id } = await upload(one, folder, basedOn)
   await proveUpload(test.school, { upload: id }, ATTEMPT)
   return test.json<Upload>(one.instructor, 'GET', `${one.path}/uploads/${id}`)
+}
+
+/** For a test that is not about the proof, which starts a thread and a sandbox. */
+async function takenAsProved(one: Class, folder: LessonFolder, basedOn: number | null = null): Promise<Upload> {
+  const uploaded = await upload(one, folder, basedOn)
+  await skipProof(test, uploaded.id, folder)
+  return uploaded
 }
 
 const publish = ({ instructor, path: at }: Class, { id, basedOn }: Upload, more = {}, on = test) =>
@@ -80,10 +89,10 @@ const problemsOf = ({ rows }: Upload): string => rows.flatMap(({ problems }) => 
 
 it('[SC24] a replay has the corrected starter, as a regrade does', async () => {
   const own = await smallClass(test)
-  await publish(own, await proved(own, helloFolder({ 'start/orders/prices.txt': 'wrong' })))
+  await publish(own, await takenAsProved(own, helloFolder({ 'start/orders/prices.txt': 'wrong' })))
   const submission = await handIn(own, SOLVED)
   await gradeSubmission(test.school, { submission }, grader, ATTEMPT)
-  await publish(own, await proved(own, helloFolder({ 'start/orders/prices.txt': 'corrected' }), 1))
+  await publish(own, await takenAsProved(own, helloFolder({ 'start/orders/prices.txt': 'corrected' }), 1))
   const address = `${own.path}/members/${own.learner.id}/lessons/${HELLO}/${submission}`
   const { code } = await test.json<Replay>(own.instructor, 'GET', address)
   expect(JSON.stringify(code.edits)).toContain('orders/main.py')
@@ -161,7 +170,7 @@ describe('a lesson that an instructor adds', () => {
     const theirs = { ...own, instructor: colleague }
     const milder = textOf(secretCheck(404, 8), 'checks/test_more.py')!.replace('== 404', '< 500')
     const correction = await proved(theirs, { ...folder, withheld: { 'checks/test_more.py': milder } }, 1)
-    const rival = await proved(own, helloFolder(), 1)
+    const rival = await takenAsProved(own, helloFolder(), 1)
 
     const change = await test.json<LessonChange>(colleague, 'GET', `${own.path}/uploads/${correction.id}/change`)
     expect(change).toMatchObject({ grades: [{ change: 'from 2 of 5 to 4 of 10' }], outdated: 1 })
@@ -284,7 +293,10 @@ describe('a lesson that an instructor adds', () => {
   }
 
   it('[SC108] is in a backup, with all its editions', async () => {
-    const [restored] = await restoredAt({ folder: path.join(test.school.course.folder, 'restored') }, 1)
+    const [restored] = await restoredAt(
+      await cloneDatabase(path.join(test.school.course.folder, 'restored'), 'empty'),
+      1,
+    )
     for (const address of ['', `/${HELLO}`, `/${HELLO}/folder`, `/${HELLO}/editions/2/change`]) {
       const request = [own.instructor, 'GET', `${own.path}/lessons${address}`] as const
       expect(await restored!.json(...request)).toEqual(await test.json(...request))

@@ -5,11 +5,17 @@ import type { Person, TestSchool } from './fixture.ts'
 
 /** Publishes a folder to a class, in place of the proof. `path`: the start of the class's routes. */
 export async function addEdition(test: TestSchool, by: Person, path: string, folder: LessonFolder): Promise<void> {
+  const basedOn = test.school.course.lessons.has(folder.id) ? 0 : null
+  const { id } = await test.json<Upload>(by, 'POST', `${path}/uploads`, { folder, basedOn })
+  await skipProof(test, id, folder)
+  await test.json(by, 'POST', `${path}/uploads/${id}/publication`, { basedOn })
+}
+
+/** Stores an upload of a folder without withheld checks as if the worker had proved it. */
+export async function skipProof(test: TestSchool, id: string, folder: LessonFolder): Promise<void> {
   const { db, course } = test.school
   const lessons = [...course.lessons.values()]
   const corrects = course.lessons.has(folder.id) ? { hasGuards: true } : null
-  const basedOn = corrects && 0
-  const { id } = await test.json<Upload>(by, 'POST', `${path}/uploads`, { folder, basedOn })
   const worlds = lessons.filter(({ world }) => world).map(({ lesson }) => lesson.id)
   const read = await readUpload({
     folder,
@@ -31,5 +37,4 @@ export async function addEdition(test: TestSchool, by: Person, path: string, fol
     })
     .where('id', '=', id)
     .execute()
-  await test.json(by, 'POST', `${path}/uploads/${id}/publication`, { basedOn })
 }

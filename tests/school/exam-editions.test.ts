@@ -23,6 +23,7 @@ import { faultline, folder as folderWith } from '../cli/faultline.ts'
 import { candidate, examClass } from './candidate.ts'
 import { LESSON, ORIGIN, useSchool } from './fixture.ts'
 import { EXAM, examCourse } from './tiny-exam.ts'
+import { cloneDatabase } from './template.ts'
 
 /** Sittings while the course changes, and what the real grader makes of them. */
 
@@ -84,7 +85,7 @@ it('[SC35] deals a running sitting as it began, whatever happens to the exam, an
   const before = { school: test.school, app: test.app }
   const [file, folder] = ['school.backup', 'restored'].map((name) => path.join(test.school.course.folder, name))
   await writeBackup(test.school.db, file!)
-  const empty = await openDatabase({ folder: folder! }, test.school.log)
+  const empty = await openDatabase(await cloneDatabase(folder!, 'empty'), test.school.log)
   const queue = await openQueue(empty, test.school.log)
   await restoreBackup(empty.db, queue, file!)
   await queue.boss.stop({ graceful: false })

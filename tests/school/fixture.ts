@@ -10,6 +10,7 @@ import { ROUTES } from '../../src/school/routes.ts'
 import { openSchool, readSchoolCourse, type School } from '../../src/school/school.ts'
 import type { Role } from '../../src/contract/school.ts'
 import { applyChange, planChange } from '../../src/school/course/change.ts'
+import { cloneDatabase } from './template.ts'
 
 export const ORIGIN = 'https://school.example'
 export const LESSON = '01-rest-apis/01-first-endpoint'
@@ -19,19 +20,19 @@ export interface Person {
   token: string
 }
 
-/** A school in memory whose clock stands still. Its requests pass through the whole app, but no socket. */
+/** A school whose clock stands still. Its requests pass through the whole app, but no socket. */
 export class TestSchool {
   time = Date.UTC(2027, 0, 1)
   school!: School
   app!: App
 
-  async open(course: string, withheld?: string): Promise<void> {
+  async open(course: string, withheld: string): Promise<void> {
     const given = {
       course: await readSchoolCourse(course, withheld),
       log: pino({ level: 'error' }),
       now: () => this.time,
     }
-    this.school = await openSchool({}, given)
+    this.school = await openSchool(await cloneDatabase(path.join(course, 'database')), given)
     await applyChange(this.school, await planChange(this.school, { seconds: 300 }))
     this.app = createApp(this.school, ORIGIN, ROUTES)
   }

@@ -19,6 +19,7 @@ import { temporaryPostgres, whyNoPostgres, type TemporaryPostgres } from '../../
 import { folder } from '../cli/faultline.ts'
 import { LESSON, ORIGIN, TestSchool } from './fixture.ts'
 import { hasPgBouncer, pgBouncerTo, proxyTo } from './network.ts'
+import { cloneDatabase } from './template.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 const SLOWLY = { timeout: 90_000, interval: 200 }
@@ -64,6 +65,7 @@ describe('the embedded database', () => {
       throw Object.assign(new Error(code), { code })
     })
   const place = { folder: path.join(temp.dir, 'database') }
+  beforeAll(async () => void (await cloneDatabase(place.folder)))
 
   it('[SC65] [SC55] says that the disk is full, signs nobody out, and goes on once there is room', async () => {
     const school = await schoolAt(place)

@@ -15,6 +15,7 @@ import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts
 import { SchoolProcess } from '../../tools/school/process.ts'
 import { folder } from '../cli/faultline.ts'
 import { LESSON } from './fixture.ts'
+import { cloneDatabase } from './template.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 
@@ -46,7 +47,7 @@ const GRADED = { isUngraded: false }
 const SLOWLY = { timeout: 120_000, interval: 500 }
 
 it('[SC50] [SC51] [SC57] [SC59] a school has its folder to itself, and survives a kill and a restore', async () => {
-  const made = await addClass({ folder: at('data/database') }, 1)
+  const made = await addClass(await cloneDatabase(at('data/database')), 1)
   const serve = 'serve . --data data --port 0 --jobs 1'
   const first = faultline(serve)
   const origin = await first.origin()
@@ -79,7 +80,7 @@ it('[SC8] a dry run says what another course would do, and changes nothing', asy
   expect([await mistyped.ended, mistyped.output]).toEqual([2, expect.stringContaining('nowhere holds no school')])
   expect(fs.existsSync(at('nowhere'))).toBe(false)
 
-  const made = await addClass({ folder: at('tried/database') }, 1)
+  const made = await addClass(await cloneDatabase(at('tried/database')), 1)
   const served = faultline('serve . --data tried --port 0 --jobs 1')
   const origin = await served.origin()
   const resultAt = await handIn(origin, made)

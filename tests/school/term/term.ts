@@ -19,6 +19,7 @@ import type { startPlatform } from '../lti-platform.ts'
 import { EXAM } from '../tiny-exam.ts'
 import { writeCourse } from './course.ts'
 import { eveningOf, type Learner, type Lesson } from './model.ts'
+import { cloneDatabase } from '../template.ts'
 
 /** `subject`: who they are to the platform. `id`: their account, while the class has one. */
 export interface Student extends Learner {
@@ -66,6 +67,7 @@ export class Term extends TestSchool {
   }
 
   async begin(): Promise<void> {
+    await cloneDatabase(path.join(this.#root, 'database'))
     await this.start()
     this.owner = await this.addPerson('owner')
     const { site } = this.platform
