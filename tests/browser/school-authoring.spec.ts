@@ -1,13 +1,14 @@
-import { helloFolder } from '../school/lesson-folders.ts'
+import { helloFolder, SOLVED } from '../school/lesson-folders.ts'
 import { editorReady, openFile } from './page.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
 import { review } from './school-review.ts'
 import { expect, test, type Page } from './test.ts'
-import { button, change, solve, textInEditor, TITLE, works, writeLesson } from './write-lesson.ts'
+import { button, change, textInEditor, works } from './write-lesson.ts'
 
 test.describe.configure({ timeout: 1_200_000 })
 const PROOF = { timeout: 240_000 }
-const CHECK = 'checks/test_a_refused_item_is_not_listed.py'
+const TITLE = 'A greeting'
+const CHECK = 'checks/test_hello.py'
 
 let school: RunningSchool
 test.beforeAll(async () => {
@@ -42,26 +43,32 @@ test('[AU4] [SC101] [SC104] a new instructor writes a lesson, publishes it, corr
   await join(learner, link, 'A Learner')
   await instructor.goto(`${school.origin}/#/`)
   await instructor.reload()
-  await writeLesson(instructor)
+  // authoring.spec.ts writes a larger lesson, and records its checks.
+  await instructor.getByRole('link', { name: 'Write a lesson' }).click()
+  await button(instructor, 'Start with a small example').click()
+  await editorReady(instructor)
+  await change(instructor, 'lesson.md', (text) => text.replace(/title: .*/, `title: ${TITLE}`).replace('[1, 2]', '[1]'))
+  await expect(instructor.getByRole('heading', { level: 1 })).toHaveText(TITLE)
+  await works(instructor)
   await publish(instructor, 1)
   await instructor.goto(`${school.origin}/#/school/teach/${id}/lessons`)
 
-  await test.step('a learner responds with 502, which the check does not accept', async () => {
+  await test.step('a learner responds with 201, which the check does not accept', async () => {
     await learner.goto(`${school.origin}/#/`)
     await learner.reload()
     await learner.getByRole('link', { name: new RegExp(TITLE) }).click()
     await editorReady(learner)
-    await change(learner, 'api/main.py', (text) => solve(text).replace('503', '502'))
+    await change(learner, 'orders/main.py', () => SOLVED.replace('"/hello"', '"/hello", status_code=201'))
     await button(learner, 'Hand in').click()
     await button(learner, 'Hand in my files').click()
-    await expect(learner.getByRole('dialog')).toContainText('0 of 4', PROOF)
+    await expect(learner.getByRole('dialog')).toContainText('0 of 2', PROOF)
     await learner.goto(`${school.origin}/#/`)
   })
 
   await test.step('the instructor corrects the check, and regrades', async () => {
     await button(instructor, `Correct ${TITLE}`).click()
     await editorReady(instructor)
-    await change(instructor, CHECK, (text) => text.replace('== 503', 'in (502, 503)'))
+    await change(instructor, CHECK, (text) => text.replace('== 200', 'in (200, 201)'))
     await works(instructor)
     await publish(instructor, 2)
     await button(instructor, 'Start a regrade').click()
@@ -72,7 +79,7 @@ test('[AU4] [SC101] [SC104] a new instructor writes a lesson, publishes it, corr
   })
 
   await learner.reload()
-  await expect(learner.getByRole('listitem').filter({ hasText: TITLE })).toContainText('4 of 4')
+  await expect(learner.getByRole('listitem').filter({ hasText: TITLE })).toContainText('2 of 2')
 
   await test.step('a draft that lacks the class’s last change replaces it only on request', async () => {
     const dialog = instructor.getByRole('dialog')
@@ -94,12 +101,12 @@ test('[AU4] [SC101] [SC104] a new instructor writes a lesson, publishes it, corr
     await instructor.waitForURL(({ href }) => href !== mine && /#\/write\/[^/]+$/.test(href))
     await editorReady(instructor)
     await openFile(instructor, CHECK)
-    await expect.poll(() => textInEditor(instructor)).toContain('== 503')
+    await expect.poll(() => textInEditor(instructor)).toContain('== 200')
 
     await instructor.goto(mine)
     await editorReady(instructor)
     await openFile(instructor, CHECK)
-    await expect.poll(() => textInEditor(instructor)).toContain('in (502, 503)')
+    await expect.poll(() => textInEditor(instructor)).toContain('in (200, 201)')
     await button(instructor, 'Publish').click()
     await button(dialog, 'Replace it with mine').click()
     await button(dialog, 'Publish to the class').click(PROOF)
@@ -109,7 +116,7 @@ test('[AU4] [SC101] [SC104] a new instructor writes a lesson, publishes it, corr
 
   await test.step('publishing another draft’s upload does not make this draft up to date', async () => {
     const dialog = instructor.getByRole('dialog')
-    const folder = helloFolder({}, {}, '01-own-lessons/01-no-ghost-writes')
+    const folder = helloFolder({}, {}, '01-own-lessons/01-a-greeting')
     await asUser(instructor, 'POST', `/api/classes/${id}/uploads`, { folder, basedOn: 3 })
     await instructor.reload()
     await button(instructor, 'Publish').click()
