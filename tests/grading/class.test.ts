@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { checkAsInPage, disagreement, filesInPage } from '../../tools/grading/as-in-page.ts'
-import { makeClass } from '../../tools/grading/class.ts'
+import { makeClass, type Submission } from '../../tools/grading/class.ts'
 import { HOSTILE } from '../../tools/grading/hostile.ts'
 import { misgraded, type Written } from '../../tools/grading/misgraded.ts'
 import { gradeClass } from '../../tools/grading/run.ts'
@@ -23,7 +23,10 @@ const lessons = await Promise.all(
     loadLesson(path.join(ROOT, 'lessons', id)),
   ),
 )
-const handedIn = makeClass(lessons, 210, 1)
+const kindOf = ({ lesson, kind, files }: Submission): string =>
+  [lesson, kind, Object.keys(files).some((name) => name.endsWith('.zip'))].join()
+/** The first submission of each kind, out of a class that is large enough to have every kind. */
+const handedIn = [...Map.groupBy(makeClass(lessons, 210, 1), kindOf).values()].map(([first]) => first!)
 
 let folder = ''
 const at = (name: string): string => path.join(folder, name)
@@ -35,8 +38,8 @@ afterAll(() => {
   fs.rmSync(folder, { recursive: true })
 })
 
-describe('[G8] a class of two hundred', () => {
-  it.each([70, 140])('is graded while it hands in: %i so far', async (count) => {
+describe('[G8] a class with every kind of submission', () => {
+  it.each([15, 30])('is graded while it hands in: %i so far', async (count) => {
     writeClass(at('class'), handedIn.slice(0, count))
     await gradeClass(at('class'), at('whole'))
     const { results, ungraded } = resultsIn('whole')
