@@ -82,7 +82,8 @@ describe("the address of Faultline's repository", () => {
     expect(imageFiles(path.join(unpacked, manifest))).toEqual(imageFiles(path.join(IMAGE, 'manifest.json')))
   })
 
-  followReadme(env, folder)
+  // The package has the same sources as that of install.test.ts, which builds all lessons.
+  followReadme(env, folder, 'two')
 })
 
 describe('where the package is not built', () => {

@@ -57,7 +57,7 @@ describe('the package file', () => {
     expect(listFiles(path.join(temp, 'cache')).filter((name) => name.endsWith('.xz'))).toEqual([])
   })
 
-  followReadme(env, folder)
+  followReadme(env, folder, 'all')
 
   it('[D10] has the course, which no command changes', { timeout: 240_000 }, () => {
     const faultline = (cwd: string, ...args: string[]) => run(path.join(folder, cwd), 'npx', 'faultline', ...args)

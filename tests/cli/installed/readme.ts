@@ -5,6 +5,7 @@ import path from 'node:path'
 import { zipSync } from 'fflate'
 import { chromium, type Browser, type Page } from 'playwright-core'
 import { expect, it } from 'vitest'
+import { parse, stringify } from 'yaml'
 import { CHROMIUM_FLAGS, ensureChromium } from '../../../src/cli/browser/chromium.ts'
 import { serve } from '../../../src/publish/site/serve.ts'
 import { listFiles } from '../../../src/node/system/files.ts'
@@ -37,8 +38,18 @@ export function installAsInReadme(env: NodeJS.ProcessEnv, folder: string, addres
   expect(status, stderr).toBe(0)
 }
 
-/** Defines tests that follow the rest of the README's commands for instructors, as they are written there. */
-export function followReadme(env: NodeJS.ProcessEnv, folder: string): void {
+/** Deletes the other lessons from a course's list, as `faultline new course` suggests. */
+function keepOnly(course: string, lessons: string[]): void {
+  const file = path.join(course, 'lessons/course.yaml')
+  const parts = [{ title: 'Week 1', lessons: lessons.map((id) => `faultline/${id}`) }]
+  fs.writeFileSync(file, stringify({ ...(parse(fs.readFileSync(file, 'utf8')) as object), parts }))
+}
+
+/**
+ * Defines tests that follow the rest of the README's commands for instructors, as they are written there. The course has
+ * `all` our lessons, or only the `two` that these tests open, which builds sooner.
+ */
+export function followReadme(env: NodeJS.ProcessEnv, folder: string, lessons: 'all' | 'two'): void {
   function type(line: string): string {
     const { status, stdout, stderr } = shellWith(env)(folder, 'sh', '-c', line)
     expect(status, `${line}\n${stdout}${stderr}`).toBe(0)
@@ -50,12 +61,17 @@ export function followReadme(env: NodeJS.ProcessEnv, folder: string): void {
     expect(type('npx faultline --version')).toBe(`${await faultlineVersion()}\n`)
   })
 
-  it('[G11] README: makes a course of all our lessons, and builds its site', LONG, () => {
-    expect(COMMANDS, 'each command needs a test here').toEqual(STEPS.map(commandFor))
-    type(commandFor('faultline new'))
-    const { length } = fs.globSync('lessons/*/*/lesson.md', { cwd: ROOT })
-    expect(type(commandFor('faultline build'))).toContain(`REST APIs, ${length} lessons`)
-  })
+  it(
+    `[G11] README: makes a course of ${lessons === 'all' ? 'all' : 'two of'} our lessons, and builds its site`,
+    LONG,
+    () => {
+      expect(COMMANDS, 'each command needs a test here').toEqual(STEPS.map(commandFor))
+      type(commandFor('faultline new'))
+      if (lessons === 'two') keepOnly(path.join(folder, 'my-course'), [FIRST, PROVIDER])
+      const length = lessons === 'two' ? 2 : fs.globSync('lessons/*/*/lesson.md', { cwd: ROOT }).length
+      expect(type(commandFor('faultline build'))).toContain(`REST APIs, ${length} lessons`)
+    },
+  )
 
   it('[G11] README: a learner passes a lesson on that site', LONG, async () => {
     const site = await serve({ root: path.join(folder, 'my-site'), port: 0 })
