@@ -41,7 +41,11 @@ function checkBuild(benches: Bench[], short: boolean): void {
  */
 async function* measure(
   benches: Bench[],
-  { short, ...flags }: { short: boolean } & Partial<Record<(typeof NUMBERS | typeof TEXTS)[number], string>>,
+  {
+    short,
+    peer,
+    ...flags
+  }: Record<'short' | 'peer', boolean> & Partial<Record<(typeof NUMBERS | typeof TEXTS)[number], string>>,
 ): AsyncGenerator<Measured> {
   const given = [...NUMBERS, ...TEXTS].flatMap((name) =>
     flags[name] === undefined ? [] : [[name, flags[name]] as const],
@@ -55,10 +59,15 @@ async function* measure(
       const chosen = Object.fromEntries(
         given.map(([name, n]) => [name, (TEXTS as readonly string[]).includes(name) ? n : Number(n)]),
       )
-      yield { bench, line: lineOf(bench, await bench.measure({ ...plan, ...chosen })) }
+      const withPeer = peer || !bench.startsPeer
+      yield { bench, line: lineOf(bench, await bench.measure({ ...plan, withPeer, ...chosen })) }
       continue
     }
-    const more = [...given.map(([name, n]) => `--${name}=${n}`), ...(short ? ['--short'] : [])]
+    const more = [
+      ...given.map(([name, n]) => `--${name}=${n}`),
+      ...(short ? ['--short'] : []),
+      ...(peer ? [] : ['--no-peer']),
+    ]
     const [printed = 'null'] = await linesOf(SELF, [bench.name, '--json', '--as-is', ...more])
     yield { bench, line: JSON.parse(printed) as Line }
   }
@@ -71,7 +80,7 @@ function record(measured: Measured[]): void {
 
 async function list(): Promise<void> {
   console.log(
-    'npm run bench -- NAME... [--json] [--rounds N] [--minutes N] [--learners N] [--kills N] [--gigabytes N] [--site DIR] [--only PATTERN] [--short] [--as-is] [--write]\n',
+    'npm run bench -- NAME... [--json] [--rounds N] [--minutes N] [--learners N] [--kills N] [--gigabytes N] [--site DIR] [--only PATTERN] [--short [--no-peer]] [--as-is] [--write]\n',
   )
   for (const [name, load] of Object.entries(CASES)) {
     const bench = await load()
@@ -85,6 +94,7 @@ async function list(): Promise<void> {
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
+    allowNegative: true,
     options: {
       json: { type: 'boolean', default: false },
       rounds: { type: 'string' },
@@ -95,6 +105,7 @@ async function main(): Promise<void> {
       site: { type: 'string' },
       only: { type: 'string' },
       short: { type: 'boolean', default: false },
+      peer: { type: 'boolean', default: true },
       'as-is': { type: 'boolean', default: false },
       write: { type: 'boolean', default: false },
     },
@@ -106,6 +117,8 @@ async function main(): Promise<void> {
     throw new Error(`--minutes ${values.minutes}: a number above 0 and below 120`)
   if (values.short && values.write)
     throw new Error('the figures of --short mean nothing, so --write does not record them')
+  if (!values.peer && !values.short)
+    throw new Error('a figure means nothing without its peer, so --no-peer needs --short')
   const benches = await Promise.all(namesOf(positionals).map((name) => CASES[name]!()))
   const limits = benches.filter(({ table }) => table !== undefined).length
   if (values.write && limits > 0 && limits < GROUPS['limits']!.length)

@@ -14,6 +14,7 @@ export const bench: Bench<{ settleMs: number }> = {
   full: { settleMs: SETTLE_MS },
   short: { settleMs: 0 },
   browser: true,
+  startsPeer: true,
   async measure(plan) {
     const bed = await openBed()
     const again: number[] = []

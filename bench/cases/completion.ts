@@ -43,16 +43,17 @@ export const bench: Bench = {
   full: {},
   short: {},
   browser: true,
+  startsPeer: true,
   async measure(plan) {
-    const python = await benchPython()
+    const python = plan.withPeer ? await benchPython() : undefined
     const site = await serve({ root: DIST, port: 0 })
     const browser = await launch()
-    const server = await startPyrightServer({ 'main.py': PROGRAM }, python)
+    const server = python && (await startPyrightServer({ 'main.py': PROGRAM }, python))
     try {
       const page = await openEditor(await openPage(browser), site.url)
-      return await byTurns(plan, () => listAfterDot(page), await answerAfterDot(server))
+      return await byTurns(plan, () => listAfterDot(page), server && (await answerAfterDot(server)))
     } finally {
-      server.stop()
+      server?.stop()
       await browser.close()
       await site.close()
     }

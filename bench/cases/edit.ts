@@ -21,8 +21,9 @@ export const bench: Bench<{ settleMs: number; spareMs: number }> = {
   full: { settleMs: SETTLE_MS, spareMs: SPARE_MS },
   short: { settleMs: 0, spareMs: 0 },
   browser: true,
+  startsPeer: true,
   async measure(plan) {
-    const python = await benchPython()
+    const python = plan.withPeer ? await benchPython() : undefined
     const bed = await openBed()
     const page = await warmed(await bed.open('ours'), plan.settleMs)
     await ourEdits(page, 1)
@@ -31,21 +32,21 @@ export const bench: Bench<{ settleMs: number; spareMs: number }> = {
     const file = path.join(folder, 'main.py')
     fs.mkdirSync(folder, { recursive: true })
     fs.writeFileSync(file, edited('first'))
-    const service = startUvicorn(python, folder, await freePort(), { args: ['--reload'] })
+    const service = python && startUvicorn(python, folder, await freePort(), { args: ['--reload'] })
     try {
-      await untilAnswer(service.url)
+      if (service) await untilAnswer(service.url)
       let edits = 0
-      const peer = async (): Promise<number> => {
+      const peer = async (url: string): Promise<number> => {
         const word = `edit-${++edits}`
         const begun = now()
         fs.writeFileSync(file, edited(word))
-        await untilAnswer(service.url, ({ text }) => text.includes(word))
+        await untilAnswer(url, ({ text }) => text.includes(word))
         return now() - begun
       }
-      const found = await byTurns(plan, async () => (await ourEdits(page, 1))[0]!, peer)
-      return { ...found, extra: { python: python.version } }
+      const found = await byTurns(plan, async () => (await ourEdits(page, 1))[0]!, service && (() => peer(service.url)))
+      return { ...found, extra: python ? { python: python.version } : {} }
     } finally {
-      await service.stop()
+      await service?.stop()
       await bed.close()
     }
   },

@@ -26,6 +26,7 @@ export const bench: Bench<{ connection: Connection }> = {
   full: { connection: CONNECTION },
   short: { connection: { megabitsPerSecond: 1000, delayMs: 0, brotliLevel: 1 } },
   browser: true,
+  startsPeer: true,
   forHosts: true,
   budget: {
     text: `${NETWORK_BUDGET} times; from localhost ${LOCAL_BUDGET}`,
@@ -58,6 +59,7 @@ export const bench: Bench<{ connection: Connection }> = {
         () => visitNear('ours', ourFirstVisit),
         () => visitNear('peer', peerFirstAnswer),
       )
+      if (!plan.withPeer) return network
       const [ours, peer] = [median(local.ours), median(local.peer)]
       return {
         ...network,

@@ -23,11 +23,12 @@ export const bench: Bench = {
   full: {},
   short: {},
   browser: false,
+  startsPeer: true,
   async measure(plan) {
-    const python = await benchPython()
-    const peer = await startAnew(python)
+    const python = plan.withPeer ? await benchPython() : undefined
+    const peer = python && (await startAnew(python))
     const found = await byTurns(plan, await putBack(await direct()), peer)
-    return { ...found, extra: { python: python.version } }
+    return { ...found, extra: python ? { python: python.version } : {} }
   },
 }
 

@@ -25,8 +25,9 @@ export const bench: Bench<{ solutions: number; nativeChecks: string }> = {
   full: { solutions: 28, nativeChecks: '' },
   short: { solutions: 1, nativeChecks: QUICKEST },
   browser: false,
-  async measure({ rounds, solutions, nativeChecks }) {
-    const peer = await checkNatively(await readExported(LESSON, true), nativeChecks)
+  startsPeer: true,
+  async measure({ rounds, solutions, nativeChecks, withPeer }) {
+    const peer = withPeer ? [await checkNatively(await readExported(LESSON, true), nativeChecks)] : []
     const solved = makeClass([await loadLesson(LESSON)], 80, 1)
       .filter(({ expected }) => expected.is === 'right')
       .slice(0, solutions)
@@ -45,7 +46,7 @@ export const bench: Bench<{ solutions: number; nativeChecks: string }> = {
         ours.push((1000 * seconds) / solved.length)
         memory = Math.max(memory, peakMb)
       }
-      return { ours, peer: [peer], extra: { a_minute: rounded(60_000 / median(ours)), peak_mb: rounded(memory) } }
+      return { ours, peer, extra: { a_minute: rounded(60_000 / median(ours)), peak_mb: rounded(memory) } }
     } finally {
       fs.rmSync(folder, { recursive: true })
     }

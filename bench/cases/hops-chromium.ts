@@ -19,23 +19,24 @@ export const bench: Bench<{ requests: number; settleMs: number; spareMs: number 
   full: { requests: REQUESTS, settleMs: SETTLE_MS, spareMs: SPARE_MS },
   short: { requests: REQUESTS_AT_ONCE, settleMs: 0, spareMs: 0 },
   browser: true,
+  startsPeer: true,
   async measure(plan) {
-    const python = await benchPython()
+    const python = plan.withPeer ? await benchPython() : undefined
     const bed = await openBed()
     const page = await warmed(await bed.open('ours'), plan.settleMs)
     // The first run also starts the spare engine. After that, the page is idle.
     await ourHops(page, 100)
     await page.waitForTimeout(plan.spareMs)
-    const peer = await startHopsPeer(python)
+    const peer = python && (await startHopsPeer(python))
     try {
       const found = await byTurns(
         plan,
         () => ourHops(page, plan.requests),
-        () => peer.hopsPerSecond(plan.requests),
+        peer && (() => peer.hopsPerSecond(plan.requests)),
       )
-      return { ...found, extra: { python: python.version } }
+      return { ...found, extra: python ? { python: python.version } : {} }
     } finally {
-      await peer.stop()
+      await peer?.stop()
       await bed.close()
     }
   },

@@ -20,11 +20,12 @@ export const bench: Bench<{ requests: number }> = {
   full: { requests: REQUESTS },
   short: { requests: REQUESTS_AT_ONCE },
   browser: false,
+  startsPeer: true,
   async measure(plan) {
-    const python = await benchPython()
+    const python = plan.withPeer ? await benchPython() : undefined
     const runtime = createNodeRuntime()
     await runtime.warm()
-    const peer = await startHopsPeer(python)
+    const peer = python && (await startHopsPeer(python))
     try {
       const used = { ours: [] as number[], peer: [] as number[] }
       const found = await byTurns(
@@ -36,8 +37,11 @@ export const bench: Bench<{ requests: number }> = {
             plan.requests + WARM_UP,
             () => hopsPerSecond(runtime, plan.requests),
           ),
-        () => metered(used.peer, peer.processorMs, plan.requests + WARM_UP, () => peer.hopsPerSecond(plan.requests)),
+        peer &&
+          (() =>
+            metered(used.peer, peer.processorMs, plan.requests + WARM_UP, () => peer.hopsPerSecond(plan.requests))),
       )
+      if (!python) return found
       return {
         ...found,
         extra: {
@@ -48,7 +52,7 @@ export const bench: Bench<{ requests: number }> = {
         },
       }
     } finally {
-      await peer.stop()
+      await peer?.stop()
       runtime.dispose()
     }
   },

@@ -25,14 +25,15 @@ export const bench: Bench<{ requests: number }> = {
   full: { requests: 500 },
   short: { requests: REQUESTS_AT_ONCE },
   browser: false,
+  startsPeer: true,
   async measure(plan) {
-    const python = await benchPython()
+    const python = plan.withPeer ? await benchPython() : undefined
     const session = new Session(createNodeRuntime())
     const port = await freePort()
     const files = { ...HOPS, 'compose.yaml': published(HOPS['compose.yaml']!, port) }
     const { run } = await follow(session, runRequest(files, { runId: freshRunId() }))
     run.pace({ mode: 'paced', speed: 1 })
-    const peer = await startHopsPeer(python, keptAlive(REQUESTS_AT_ONCE))
+    const peer = python && (await startHopsPeer(python, keptAlive(REQUESTS_AT_ONCE)))
     const agent = keptAlive(REQUESTS_AT_ONCE)
     const url = `http://127.0.0.1:${port}/orders/1`
     await untilAnswer(url)
@@ -43,8 +44,11 @@ export const bench: Bench<{ requests: number }> = {
       const found = await byTurns(
         plan,
         () => metered(used.ours, () => processorMs('self'), plan.requests, ours),
-        () => metered(used.peer, peer.processorMs, plan.requests + WARM_UP, () => peer.hopsPerSecond(plan.requests)),
+        peer &&
+          (() =>
+            metered(used.peer, peer.processorMs, plan.requests + WARM_UP, () => peer.hopsPerSecond(plan.requests))),
       )
+      if (!python) return found
       return {
         ...found,
         extra: {
@@ -55,7 +59,7 @@ export const bench: Bench<{ requests: number }> = {
       }
     } finally {
       agent.destroy()
-      await peer.stop()
+      await peer?.stop()
       session.dispose()
     }
   },

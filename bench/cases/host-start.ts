@@ -10,7 +10,7 @@ import { processorMsOfAll } from '../kit/processor.ts'
 import { byTurns } from '../kit/rounds.ts'
 import { HOPS } from '../labs/hops.ts'
 import { untilAnswer } from '../peers/http.ts'
-import { benchPython } from '../peers/python.ts'
+import { benchPython, type Python } from '../peers/python.ts'
 import { freePort, startUvicorn } from '../peers/uvicorn.ts'
 
 export const bench: Bench = {
@@ -25,8 +25,9 @@ export const bench: Bench = {
   full: {},
   short: {},
   browser: false,
+  startsPeer: true,
   async measure(plan) {
-    const python = await benchPython()
+    const python = plan.withPeer ? await benchPython() : undefined
     const ports = { orders: await freePort(), payments: await freePort() }
     const folder = path.join(CACHE, 'bench', 'host')
     writeLab(folder, ports.orders)
@@ -41,7 +42,7 @@ export const bench: Bench = {
         )
         return { pids: [child.pid!], stop: () => ended(child) }
       })
-    const peer = (): Promise<number> =>
+    const peer = (python: Python): Promise<number> =>
       untilFirst(ports.orders, used.peer, () => {
         const payments = startUvicorn(python, path.join(folder, 'payments'), ports.payments, {
           args: ['--http', 'h11'],
@@ -57,7 +58,8 @@ export const bench: Bench = {
           },
         }
       })
-    const found = await byTurns(plan, ours, peer)
+    const found = await byTurns(plan, ours, python && (() => peer(python)))
+    if (!python) return found
     return {
       ...found,
       extra: {

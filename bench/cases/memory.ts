@@ -28,6 +28,7 @@ export const bench: Bench<{ peerInstances: number }> = {
   full: { peerInstances: FOUR_SERVICES },
   short: { peerInstances: 2 },
   browser: false,
+  startsPeer: true,
   async measure(plan) {
     const ours: Memory[] = []
     const peer: Memory[] = []
@@ -44,7 +45,7 @@ export const bench: Bench<{ peerInstances: number }> = {
         mb_per_service: perOne,
         lab_mb: perOne * FOUR_SERVICES,
         mb_each_further: middle(ours, 'eachFurther'),
-        peer_mb_each_further: middle(peer, 'eachFurther'),
+        ...(plan.withPeer && { peer_mb_each_further: middle(peer, 'eachFurther') }),
         engine_mb: middle(ours, 'before'),
         process_mb: middle(ours, 'after'),
       },

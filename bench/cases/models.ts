@@ -44,31 +44,33 @@ export const bench: Bench<{ requests: number }> = {
   full: { requests: REQUESTS },
   short: { requests: REQUESTS_AT_ONCE },
   browser: false,
+  startsPeer: true,
   async measure(plan) {
-    const python = await benchPython(PACKAGES)
+    const python = plan.withPeer ? await benchPython(PACKAGES) : undefined
     const runtime = createNodeRuntime()
     await runtime.warm()
     const folder = path.join(CACHE, 'bench', 'models')
     fs.mkdirSync(folder, { recursive: true })
     fs.writeFileSync(path.join(folder, 'main.py'), MAIN)
     fs.writeFileSync(path.join(folder, MODEL), modelFile(MODEL))
-    const peer = startUvicorn(python, folder, await freePort(), { args: ['--http', 'h11'] })
+    const peer = python && startUvicorn(python, folder, await freePort(), { args: ['--http', 'h11'] })
     const agent = eachAnew(REQUESTS_AT_ONCE)
-    const url = `${peer.url}/predict/1`
+    const url = peer && `${peer.url}/predict/1`
     try {
-      await untilAnswer(url)
+      if (url) await untilAnswer(url)
+      const theirs = async (address: string): Promise<number> => {
+        await load(address, WARM_UP, REQUESTS_AT_ONCE, agent)
+        return plan.requests / (await load(address, plan.requests, REQUESTS_AT_ONCE, agent))
+      }
       const found = await byTurns(
         plan,
         () => ours(runtime, plan.requests),
-        async () => {
-          await load(url, WARM_UP, REQUESTS_AT_ONCE, agent)
-          return plan.requests / (await load(url, plan.requests, REQUESTS_AT_ONCE, agent))
-        },
+        url === undefined ? undefined : () => theirs(url),
       )
-      return { ...found, extra: { python: python.version } }
+      return { ...found, extra: python ? { python: python.version } : {} }
     } finally {
       agent.destroy()
-      await peer.stop()
+      await peer?.stop()
       runtime.dispose()
     }
   },

@@ -24,24 +24,23 @@ export const bench: Bench<{ transactions: number }> = {
   full: { transactions: 1000 },
   short: { transactions: REQUESTS_AT_ONCE },
   browser: false,
+  startsPeer: true,
   async measure(plan) {
-    const side = realServer('postgres')
-    const python = await realPython()
+    const real = plan.withPeer ? { server: realServer('postgres'), python: await realPython() } : undefined
     const servers = new Servers()
     const runtime = createNodeRuntime()
     try {
       await runtime.warm()
       const starts: number[] = []
-      const found = await startShop(python, servers, (peer) =>
-        byTurns(
-          plan,
-          async () => {
-            starts.push(await firstAnswer(runtime, SHOP))
-            return requestsPerSecond(runtime, SHOP, plan.transactions)
-          },
-          () => peer.transactionsPerSecond(plan.transactions),
-        ),
-      )
+      const ours = async (): Promise<number> => {
+        starts.push(await firstAnswer(runtime, SHOP))
+        return requestsPerSecond(runtime, SHOP, plan.transactions)
+      }
+      const found = real
+        ? await startShop(real.python, servers, (peer) =>
+            byTurns(plan, ours, () => peer.transactionsPerSecond(plan.transactions)),
+          )
+        : await byTurns(plan, ours, undefined)
       const memory = await jsonOf<{ server: number; connection: number }>(
         path.join(ROOT, 'bench', 'labs', 'postgres-memory.ts'),
         [],
@@ -54,8 +53,7 @@ export const bench: Bench<{ transactions: number }> = {
           coldest_answer_ms: rounded(starts[0]!),
           server_mb: rounded(memory.server),
           connection_mb: rounded(memory.connection),
-          real: side.version,
-          python: python.version,
+          ...(real && { real: real.server.version, python: real.python.version }),
         },
       }
     } finally {

@@ -18,14 +18,15 @@ export const bench: Bench<{ handovers: number }> = {
   full: { handovers: 50_000 },
   short: { handovers: 2000 },
   browser: false,
+  startsPeer: true,
   async measure(plan) {
     const engine = await direct()
-    const python = await benchPython()
+    const python = plan.withPeer ? await benchPython() : undefined
     const perSecond = (ms: number): number => (SWITCHES_A_ROUND * plan.handovers * 1000) / ms
     return byTurns(
       plan,
       async () => perSecond((await ours(engine, plan.handovers)) - (await ours(engine, 1))),
-      async () => perSecond(peer(python, plan.handovers)),
+      python && (async () => perSecond(peer(python, plan.handovers))),
     )
   },
 }

@@ -53,14 +53,15 @@ export const bench: Bench<Sizes> = {
   full: { readingMs: 15_000, pauseMs: 4000, nativeChecks: '' },
   short: { readingMs: 0, pauseMs: 0, nativeChecks: QUICKEST },
   browser: true,
+  startsPeer: true,
   async measure(plan) {
     const lesson = await readExported(`${ROOT}/lessons/${LESSON}`, true)
-    const peer = await checkNatively(lesson, plan.nativeChecks)
+    const peer = plan.withPeer ? [await checkNatively(lesson, plan.nativeChecks)] : []
     const { first, later, reopened, atOnce } = await inPage(lesson.files[FILE] as string, plan)
     const ours = later.map(({ whole }) => whole)
     return {
       ours,
-      peer: [peer],
+      peer,
       extra: {
         first_result_ms: rounded(median(later.map((shown) => shown.first))),
         first_check_ms: rounded(first.whole),

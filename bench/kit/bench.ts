@@ -20,6 +20,8 @@ export interface Bench<Sizes extends object = object> {
   browser: boolean
   /** The benchmark measures what visitors from other machines get. */
   forHosts?: boolean
+  /** The peer is another program, which `--no-peer` leaves out. */
+  startsPeer?: boolean
   measure(plan: Turns & Sizes): Promise<Rounds>
   /** Formats a separate table for all lines with the same function, if the usual table is not suitable. */
   table?(lines: Line[]): string
@@ -29,6 +31,8 @@ export interface Turns {
   rounds: number
   /** Whether each side first has a turn that does not count. */
   warmUp: boolean
+  /** If false, only our side runs, and nothing of the peer is fetched or started. */
+  withPeer: boolean
 }
 
 export interface Rounds {

@@ -41,13 +41,13 @@ export function busBench(
     full: { singles: 1500, batches: 60 },
     short: { singles: 10, batches: 1 },
     browser: false,
+    startsPeer: true,
     measure: (plan) => measure(system, busLab(system, program(plan)), plan),
   }
 }
 
 async function measure(system: BusSystem, files: Record<string, string>, turns: Turns): Promise<Rounds> {
-  const side = realServer(system)
-  const python = await realPython()
+  const real = turns.withPeer ? { server: realServer(system), python: await realPython() } : undefined
   const servers = new Servers()
   const runtime = createNodeRuntime()
   const ours: Rates[] = []
@@ -57,7 +57,7 @@ async function measure(system: BusSystem, files: Record<string, string>, turns: 
     const found = await byTurns(
       turns,
       async () => kept(ours, await ratesInSandbox(runtime, files))['one']!,
-      async () => kept(peers, await busOnCPython(python, servers, files)).rates['one']!,
+      real && (async () => kept(peers, await busOnCPython(real.python, servers, files)).rates['one']!),
     )
     // A warm-up does not count.
     const batch = (of: Rates[]): number => median(of.slice(-turns.rounds).map((rates) => rates['batch']!))
@@ -67,6 +67,15 @@ async function measure(system: BusSystem, files: Record<string, string>, turns: 
       ['--expose-gc'],
     )
     const mine = batch(ours)
+    if (!real)
+      return {
+        ...found,
+        extra: {
+          batch_ours: rounded(mine),
+          broker_mb: rounded(memory.idle),
+          broker_mb_of_10000: rounded(memory.filled),
+        },
+      }
     const theirs = batch(peers.map((peer) => peer.rates))
     return {
       ...found,
@@ -78,8 +87,8 @@ async function measure(system: BusSystem, files: Record<string, string>, turns: 
         broker_mb_of_10000: rounded(memory.filled),
         peer_mb: rounded(median(peers.map((peer) => peer.idleMb))),
         peer_mb_after: rounded(median(peers.map((peer) => peer.afterMb))),
-        real: side.version,
-        python: python.version,
+        real: real.server.version,
+        python: real.python.version,
       },
     }
   } finally {

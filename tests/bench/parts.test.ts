@@ -24,11 +24,16 @@ describe('rounds', () => {
       order.push(who)
       return order.length
     }
-    expect(await byTurns({ rounds: 2, warmUp: true }, turn('ours'), turn('peer'))).toEqual({
+    expect(await byTurns({ rounds: 2, warmUp: true, withPeer: true }, turn('ours'), turn('peer'))).toEqual({
       ours: [3, 5],
       peer: [4, 6],
     })
     expect(order).toEqual(['ours', 'peer', 'ours', 'peer', 'ours', 'peer'])
+  })
+
+  it('can leave the peer out', async () => {
+    const [turns, peer] = [{ rounds: 1, warmUp: true, withPeer: false }, () => Promise.reject(new Error('it ran'))]
+    expect(await byTurns(turns, async () => 1, peer)).toEqual({ ours: [1], peer: [] })
   })
 })
 

@@ -8,6 +8,7 @@ import { CASES } from '../../bench/cases.ts'
 import type { Line } from '../../bench/kit/bench.ts'
 import { NO_PEER } from '../../bench/peers/missing.ts'
 import { DIST, ROOT } from '../../src/node/system/paths.ts'
+import { IS_BRIEF } from '../brief.ts'
 import type { Ended } from '../cli/faultline.ts'
 
 /** A benchmark's first run also fetches or builds its peer. */
@@ -26,7 +27,13 @@ const BATCHED = Object.keys(CASES).map((name, i) => [name, (i % 4) + 1] as const
 
 it.for(BATCHED)('%s (batch-%i)', { timeout: HANGS_MS }, async ([name], context) => {
   if (process.platform !== 'linux') context.skip('needs Linux: memory and processor time are read from /proc')
-  const { code, stdout, stderr } = await bench(context.signal, name, '--short', '--json')
+  const { code, stdout, stderr } = await bench(
+    context.signal,
+    name,
+    '--short',
+    '--json',
+    ...(IS_BRIEF ? ['--no-peer'] : []),
+  )
   if (code === NO_PEER) context.skip(stderr.slice(stderr.indexOf('The peer is missing')).trim())
   expect(code, stderr).toBe(0)
 
@@ -35,8 +42,8 @@ it.for(BATCHED)('%s (batch-%i)', { timeout: HANGS_MS }, async ([name], context) 
   expect(line).toMatchObject({ name, ours: finite, rounds: { ours: [finite] } })
   // JSON has null in place of NaN and Infinity.
   expect(Object.keys(line).filter((field) => line[field] === null)).toEqual([])
-  const { against, table } = await CASES[name]!()
-  const hasPeer = !against.startsWith('nothing') && table === undefined
+  const { against, table, startsPeer } = await CASES[name]!()
+  const hasPeer = !against.startsWith('nothing') && table === undefined && !(IS_BRIEF && startsPeer)
   expect([peer, ratio]).toEqual(hasPeer ? [finite, finite] : [null, null])
 })
 
@@ -46,6 +53,11 @@ it('the figures of a short form are neither judged nor recorded (batch-1)', asyn
   expect(shown.stdout).toMatch(/^\| one line \| 100 kB: .* MB \| {2}\| {2}\|$/m)
   const { code, stderr } = await bench(signal, 'idle', '--short', '--write')
   expect([code, stderr]).toEqual([1, expect.stringContaining('--write does not record them')])
+})
+
+it('only a short form may leave its peer out (batch-1)', async ({ signal }) => {
+  const { code, stderr } = await bench(signal, 'switches', '--no-peer')
+  expect([code, stderr]).toEqual([1, expect.stringContaining('--no-peer needs --short')])
 })
 
 it('one row of the limits cannot replace their table (batch-1)', async ({ signal }) => {
