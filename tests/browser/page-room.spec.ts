@@ -195,7 +195,7 @@ test('[U28] the first lesson has neither a seed nor a choice of place, and a lat
   await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
   await expect(page.getByRole('region', { name: 'Virtual time' })).toBeVisible()
   for (const control of controls) await expect(control).toHaveCount(0)
-  await page.goto('./#/lesson/04-resilience/01-timeouts')
+  await page.goto('./#/lesson/04-resilience/02-retries')
   for (const control of controls) await expect(control).toBeVisible()
 })
 
