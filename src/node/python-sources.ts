@@ -22,13 +22,17 @@ const SHARED = [
   'model.py',
 ]
 
+/** Grades and exports carry the hashes of these texts, which must not depend on a checkout's line endings. */
+const readText = async (name: string): Promise<string> =>
+  (await readFile(PYTHON + name, 'utf8')).replaceAll('\r\n', '\n')
+
 /** Reads the list of the sandbox's packages. */
-export const readLock = (): Promise<string> => readFile(`${PYTHON}requirements.lock`, 'utf8')
+export const readLock = (): Promise<string> => readText('requirements.lock')
 
 /** Reads the program that derives wrong solutions from a correct one, as the files of a folder .mutator/. */
 export async function readMutator(): Promise<Record<string, string>> {
   const names = (await readdir(`${PYTHON}authoring`)).filter((name) => name.endsWith('.py'))
-  const read = async (name: string) => [`.mutator/${name}`, await readFile(`${PYTHON}authoring/${name}`, 'utf8')]
+  const read = async (name: string) => [`.mutator/${name}`, await readText(`authoring/${name}`)]
   return Object.fromEntries(await Promise.all(names.map(read)))
 }
 
@@ -40,9 +44,7 @@ export async function readKit(): Promise<Kit> {
     ...SHARED.map((name) => [name, `faultline/lab/${name}`]),
   ] as [string, string][]
   return {
-    plugin: Object.fromEntries(
-      await Promise.all(places.map(async ([name, place]) => [name, await readFile(PYTHON + place, 'utf8')])),
-    ),
+    plugin: Object.fromEntries(await Promise.all(places.map(async ([name, place]) => [name, await readText(place)]))),
     lock: await readLock(),
   }
 }

@@ -18,6 +18,10 @@ describe('python/requirements.lock', () => {
     expect(parseLock(formatLock(wheels.toReversed()))).toEqual(wheels)
   })
 
+  it("reads a copy with Windows' line endings", () => {
+    expect(parseLock(formatLock(readLock()).replaceAll('\n', '\r\n'))).toEqual(readLock())
+  })
+
   it('refuses a package without a hash', () => {
     const text = `${formatLock([wheel('anyio', 'anyio-1.0-py3-none-any.whl')])}httpx==0.29.0\n`
     expect(() => parseLock(text)).toThrow('2 packages pinned but 1 with a file name and hash')

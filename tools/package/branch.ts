@@ -25,7 +25,11 @@ export function commitPackage(
         `the branch ${branch} is checked out here, and the package would replace all that it holds. Name another one.`,
       )
     // Includes files that the repository's own rules ignore.
-    git(`--work-tree=${folder}`, 'add', '--all', '--force', '--', folder)
+    git('-c', 'core.autocrlf=false', `--work-tree=${folder}`, 'add', '--all', '--force', '--', folder)
+    // npm checks the branch out, and Git for Windows would change its line endings.
+    fs.writeFileSync(path.join(temp, '.gitattributes'), '* -text\n')
+    const attributes = git('hash-object', '-w', '--no-filters', path.join(temp, '.gitattributes'))
+    git('update-index', '--add', '--cacheinfo', `100644,${attributes},.gitattributes`)
     git('update-ref', `refs/heads/${branch}`, git('commit-tree', git('write-tree'), '-m', message))
   } finally {
     fs.rmSync(temp, { recursive: true, force: true })

@@ -45,7 +45,8 @@ export function sourceOf(wheelFile: string): Source {
 const ENTRY =
   /^# (?<file>\S+\.whl)\n(?<name>[a-z0-9-]+)==(?<version>\S+) \\\n {4}--hash=sha256:(?<sha256>[0-9a-f]{64})$/gm
 
-export function parseLock(text: string): LockedWheel[] {
+export function parseLock(written: string): LockedWheel[] {
+  const text = written.replaceAll('\r\n', '\n')
   const wheels = [...text.matchAll(ENTRY)].map((match) => match.groups as unknown as LockedWheel).map((g) => ({ ...g }))
   const pinned = text.split('\n').filter((line) => /^[a-z0-9-]+==/.test(line)).length
   if (wheels.length === 0 || wheels.length !== pinned)
