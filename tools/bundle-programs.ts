@@ -3,6 +3,7 @@ import path from 'node:path'
 import { build, type Plugin } from 'vite'
 import { ROOT } from '../src/node/system/paths.ts'
 import { BundledLibraries } from './notices/libraries.ts'
+import { sourceOf } from './vite/module-ids.ts'
 
 export interface Programs {
   /** The source files of the programs, by their names in the folder. */
@@ -54,18 +55,20 @@ export async function bundlePrograms(
   return libraries
 }
 
-function replaced(instead: Record<string, string>): Plugin {
-  const others = new Map(Object.entries(instead).map(([from, to]) => [path.join(ROOT, from), path.join(ROOT, to)]))
-  const own = new Set(others.values())
-  const names = new Set([...others.keys()].map((file) => path.basename(file)))
+export function replaced(instead: Record<string, string>): Plugin {
+  const others = new Map<string | null, string>(Object.entries(instead))
+  const own = new Set<string | null>(others.values())
+  const names = new Set(Object.keys(instead).map((file) => path.basename(file)))
   return {
     name: 'faultline:replaced-modules',
     enforce: 'pre',
     async resolveId(source, importer, options) {
       // A replacement may import the module that it replaces.
-      if (!names.has(path.basename(source)) || (importer !== undefined && own.has(importer))) return null
+      if (!names.has(path.basename(source)) || (importer !== undefined && own.has(sourceOf(importer)))) return null
       const resolved = await this.resolve(source, importer, { ...options, skipSelf: true })
-      return (resolved && others.get(resolved.id)) ?? null
+      const other = resolved && others.get(sourceOf(resolved.id))
+      // Vite spells the id, or else a replacement that is also imported by its own name would be bundled twice.
+      return other ? this.resolve(path.join(ROOT, other), importer, { ...options, skipSelf: true }) : null
     },
   }
 }

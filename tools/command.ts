@@ -4,6 +4,7 @@ import type { Plugin } from 'vite'
 import { hashFolder, replaceFolder, sha256File } from '../src/node/system/files.ts'
 import { CACHE, ROOT } from '../src/node/system/paths.ts'
 import type { Step } from './steps.ts'
+import { sourceOf } from './vite/module-ids.ts'
 
 const COMMAND = path.join(CACHE, 'command')
 /** Packages that only some commands need. */
@@ -16,6 +17,7 @@ const MAKERS = [
   'tools/command.ts',
   'tools/package/bundle.ts',
   'tools/package/plain-builtins.ts',
+  'tools/vite/module-ids.ts',
 ]
 
 /**
@@ -54,12 +56,11 @@ export function commandStep(): Step {
 }
 
 /** Adds a list of the project's own files in the bundle. */
-function listing(sources: Set<string>): Plugin {
+export function listing(sources: Set<string>): Plugin {
   return {
     name: 'faultline:listing',
     generateBundle() {
-      for (const id of this.getModuleIds())
-        if (id.startsWith(ROOT + path.sep) && !id.includes('node_modules')) sources.add(path.relative(ROOT, id))
+      for (const source of [...this.getModuleIds()].map(sourceOf)) if (source !== null) sources.add(source)
     },
   }
 }

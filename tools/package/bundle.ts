@@ -1,8 +1,8 @@
 import path from 'node:path'
 import type { Plugin } from 'vite'
 import { bundlePrograms } from '../bundle-programs.ts'
-import { ROOT } from '../../src/node/system/paths.ts'
 import type { BundledLibraries } from '../notices/libraries.ts'
+import { sourceOf } from '../vite/module-ids.ts'
 
 /** The command, the processes and threads that it starts, and the module that a lesson's world.ts imports. */
 export const ENTRIES = {
@@ -42,25 +42,24 @@ const ADDRESS = /new URL\('(?<program>\.[^']+\.ts)', import\.meta\.url\)|import\
  * programs that are not bundled can run from there.
  */
 export function addresses(entries: Record<string, string> = ENTRIES, sources?: string): Plugin {
-  const programs = new Map(Object.entries(entries).map(([name, file]) => [path.join(ROOT, file), name]))
+  const programs = new Map(Object.entries(entries).map(([name, file]) => [file, name]))
+  const addressOf = (file: string): string =>
+    `new URL(${JSON.stringify(`${sources ?? '..'}/${file}`)}, import.meta.url)`
   return {
     name: 'faultline:addresses',
     enforce: 'pre',
     transform(code, id) {
-      if (!id.startsWith(ROOT + path.sep) || id.includes('node_modules') || !code.includes('import.meta.')) return null
-      const addressOf = (file: string): string =>
-        `new URL(${JSON.stringify(`${sources ?? '..'}/${path.relative(ROOT, file).split(path.sep).join('/')}`)}, import.meta.url)`
+      const source = code.includes('import.meta.') ? sourceOf(id) : null
+      if (source === null) return null
       return {
         code: code.replace(ADDRESS, (found: string, program: string | undefined) => {
           if (found === 'import.meta.main') return 'false'
-          if (program === undefined) return `${addressOf(id)}.href`
-          const file = path.resolve(path.dirname(id), program)
+          if (program === undefined) return `${addressOf(source)}.href`
+          const file = path.posix.join(source, '..', program)
           const name = programs.get(file)
           if (name !== undefined) return `new URL('./${name}.js', import.meta.url)`
           if (sources === undefined)
-            throw new Error(
-              `${path.relative(ROOT, id)} starts ${program}, which is no program of the package: add it to ENTRIES`,
-            )
+            throw new Error(`${source} starts ${program}, which is no program of the package: add it to ENTRIES`)
           return addressOf(file)
         }),
         map: null,

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import type { Plugin } from 'vite'
+import { normalizePath, type Plugin } from 'vite'
 import { NO_COURSE } from '../../src/course/lesson/course-in-page.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 
@@ -22,7 +22,7 @@ export function anyCourse(): Plugin {
     name: 'faultline:course-apart',
     resolveId: (id) =>
       id.startsWith('virtual:') && MODULES.includes(id.slice(8))
-        ? path.join(ROOT, 'src/page/app/any-course', `${id.slice(8)}.ts`)
+        ? normalizePath(path.join(ROOT, 'src/page/app/any-course', `${id.slice(8)}.ts`))
         : null,
     transformIndexHtml: () => [
       {
