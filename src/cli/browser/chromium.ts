@@ -1,12 +1,14 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
+import { installedApps } from './installed-apps.ts'
 
 /** The usual names of Chromium. CHROMIUM_PATH can name another program. */
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
+/** Edge comes last, but every Windows has it. */
 const PLACES = [
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  '/Applications/Chromium.app/Contents/MacOS/Chromium',
-  `${process.env['PROGRAMFILES'] ?? 'C:\\Program Files'}\\Google\\Chrome\\Application\\chrome.exe`,
+  ...installedApps('Google Chrome.app/Contents/MacOS/Google Chrome', 'Google/Chrome/Application/chrome.exe'),
+  ...installedApps('Chromium.app/Contents/MacOS/Chromium', 'Chromium/Application/chrome.exe'),
+  ...installedApps('Microsoft Edge.app/Contents/MacOS/Microsoft Edge', 'Microsoft/Edge/Application/msedge.exe'),
 ]
 
 /**

@@ -1,6 +1,11 @@
 import fs from 'node:fs'
+import { installedApps } from './installed-apps.ts'
 
-const PLACES = ['/usr/bin/firefox-esr', '/usr/bin/firefox', '/Applications/Firefox.app/Contents/MacOS/firefox']
+const PLACES = [
+  '/usr/bin/firefox-esr',
+  '/usr/bin/firefox',
+  ...installedApps('Firefox.app/Contents/MacOS/firefox', 'Mozilla Firefox/firefox.exe'),
+]
 
 /** Returns the path of Firefox: FIREFOX_PATH, or one of the usual places. */
 export function findFirefox(): string | null {
