@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { lstat, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
-import { devNull, tmpdir } from 'node:os'
+import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 
@@ -21,7 +21,8 @@ export async function commitTime(folder: string, files: readonly string[]): Prom
     GIT_DIR: ours,
     GIT_OBJECT_DIRECTORY: path.join(theirs, 'objects'),
     GIT_CONFIG_NOSYSTEM: '1',
-    GIT_CONFIG_GLOBAL: devNull,
+    // Git knows this name on Windows too, where it cannot open Node's os.devNull.
+    GIT_CONFIG_GLOBAL: '/dev/null',
     GIT_LITERAL_PATHSPECS: '1',
   }
   const git = async (...args: string[]): Promise<string> =>

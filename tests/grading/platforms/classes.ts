@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import writeWorkbook from 'write-excel-file/node'
 import { zipOf } from '../../../src/node/archive/zip.ts'
@@ -209,7 +208,7 @@ export function commit(repository: string, at: number): void {
   const env = {
     PATH: process.env['PATH'],
     GIT_CONFIG_NOSYSTEM: '1',
-    GIT_CONFIG_GLOBAL: os.devNull,
+    GIT_CONFIG_GLOBAL: '/dev/null',
     GIT_AUTHOR_DATE: date,
     GIT_COMMITTER_DATE: date,
     GIT_AUTHOR_NAME: 'A',
