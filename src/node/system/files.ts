@@ -6,19 +6,37 @@ export const sha256 = (data: string | Uint8Array): string => createHash('sha256'
 
 export const sha256File = (file: string): string => sha256(fs.readFileSync(file))
 
+/** How Windows refuses to move a file that another program has open, or the folder that contains it. */
+const IN_USE = ['EPERM', 'EACCES', 'EBUSY']
+const ATTEMPTS = 50
+const PAUSE_MS = 100
+
+/** Renames something that was just written. On Windows, it waits for virus scanners and indexers to close it. */
+export function moveFinished(from: string, to: string): void {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return fs.renameSync(from, to)
+    } catch (error) {
+      const isInUse = process.platform === 'win32' && IN_USE.includes((error as NodeJS.ErrnoException).code ?? '')
+      if (!isInUse || attempt === ATTEMPTS) throw error
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS)
+    }
+  }
+}
+
 /** Writes to a temporary name and renames it, so that a stopped set-up never leaves half a file. */
 export function writeAtomic(file: string, data: string | Uint8Array, mode = 0o666): void {
   fs.mkdirSync(path.dirname(file), { recursive: true })
   const temp = `${file}.${process.pid}.${randomBytes(3).toString('hex')}.tmp`
   fs.writeFileSync(temp, data, { mode })
-  fs.renameSync(temp, file)
+  moveFinished(temp, file)
 }
 
 /** Replaces the folder `target` by the finished folder `temp`. */
 export function replaceFolder(temp: string, target: string): void {
-  fs.rmSync(target, { recursive: true, force: true })
+  fs.rmSync(target, { recursive: true, force: true, maxRetries: 5 })
   fs.mkdirSync(path.dirname(target), { recursive: true })
-  fs.renameSync(temp, target)
+  moveFinished(temp, target)
 }
 
 /** Returns all files in `folder` as sorted relative paths with forward slashes; none if the folder is missing. */

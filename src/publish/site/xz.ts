@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { messageOf } from '../../lib/error-message.ts'
 import { findPython } from '../../node/bootstrap/python.mjs'
-import { sha256 } from '../../node/system/files.ts'
+import { moveFinished, sha256 } from '../../node/system/files.ts'
 import { CACHE } from '../../node/system/paths.ts'
 import { warnOnce } from '../../node/warnings.ts'
 
@@ -80,7 +80,7 @@ function encode(job: XzJob, level: number, target: string): Promise<void> {
     child.on('error', reject)
     child.on('close', (code) => {
       if (code === 0) {
-        fs.renameSync(temp, target)
+        moveFinished(temp, target)
         resolve()
         return
       }

@@ -4,6 +4,7 @@ import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
 import { sql, type RawBuilder } from 'kysely'
 import { UsageError } from '../../contract/usage-error.ts'
+import { moveFinished } from '../../node/system/files.ts'
 import type { Db } from '../database/tables.ts'
 import { tablesOf, type Header, type Part, type PendingJob } from './schema.ts'
 
@@ -19,7 +20,7 @@ export async function writeBackup(db: Db, file: string): Promise<void> {
       .transaction()
       .setIsolationLevel('repeatable read')
       .execute((trx) => pipeline(linesOf(trx), createGzip(), fs.createWriteStream(next, { mode: 0o600, flush: true })))
-    fs.renameSync(next, file)
+    moveFinished(next, file)
   } finally {
     fs.rmSync(next, { force: true })
   }

@@ -5,6 +5,7 @@ import { Kysely } from 'kysely'
 import { fromPglite } from 'pg-boss'
 import type { Logger } from 'pino'
 import { messageOf } from '../../lib/error-message.ts'
+import { moveFinished } from '../../node/system/files.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { MINUTE } from '../limits.ts'
 import { repeat } from '../ops/periodic-task.ts'
@@ -59,7 +60,7 @@ async function onDisk(folder: string, program: PGliteOptions, log: Logger): Prom
     fs.rmSync(next, { recursive: true, force: true })
     fs.mkdirSync(next, { recursive: true, mode: 0o700 })
     await (await PGlite.create(path.resolve(next), program)).close()
-    fs.renameSync(next, folder)
+    moveFinished(next, folder)
   }
   return openReopening(folder, program, log).catch((error: unknown) => {
     throw new UsageError(

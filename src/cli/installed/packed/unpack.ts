@@ -7,7 +7,7 @@ import { messageOf } from '../../../lib/error-message.ts'
 import { swapNearPointers } from '../../../process/near-pointers.ts'
 import { UsageError } from '../../../contract/usage-error.ts'
 import { joinSources } from '../../../publish/site/split-sources.ts'
-import { sha256 } from '../../../node/system/files.ts'
+import { moveFinished, sha256 } from '../../../node/system/files.ts'
 import { INCOMPLETE, isUnpacked, type PackedFile } from './contents.ts'
 
 /**
@@ -68,7 +68,7 @@ function write(file: PackedFile, bytes: Uint8Array, folder: string): boolean {
   try {
     fs.writeFileSync(temp, bytes)
     if (isUnpacked(file, folder)) return false
-    fs.renameSync(temp, target)
+    moveFinished(temp, target)
     return true
   } finally {
     fs.rmSync(temp, { force: true })
