@@ -13,6 +13,8 @@ concurrency: release
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      release: true
 
   build:
     needs: test

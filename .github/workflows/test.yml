@@ -1,4 +1,5 @@
-# The complete run, in shards. docs/contributing/TESTING.md describes it.
+# The tests that a change affects, in shards on Linux, and a first use on Windows and macOS.
+# docs/contributing/TESTING.md describes them.
 name: Test
 
 on:
@@ -6,6 +7,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      release:
+        description: Run every test, not only those that the change affects.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -21,16 +27,21 @@ jobs:
       image: node:22-bookworm
       # WebKit and the exported lessons run in namespaces of their own.
       options: --privileged --init --shm-size=2g
-    timeout-minutes: 90
+    # About three times what a shard of a release should take.
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
         shard: [1, 2, 3, 4, 5, 6]
     env:
+      # The job runs as root, and Firefox refuses to start in GitHub's home folder, which belongs to another user.
+      HOME: /root
       TEST_RECORDS: /tmp/test-records
     steps:
       - uses: actions/checkout@v7
         with:
+          # The history tells the runner what has changed.
+          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
@@ -39,7 +50,7 @@ jobs:
       - run: npm install --global npm@11
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/install-programs
-      - run: npm run test:all -- --shard ${{ matrix.shard }}/${{ strategy.job-total }} --workers 2
+      - run: npm run test:all -- --shard ${{ matrix.shard }}/${{ strategy.job-total }} --workers 2 ${{ inputs.release && '--release' || '' }}
       - uses: actions/upload-artifact@v7
         with:
           name: records-${{ matrix.shard }}
@@ -53,4 +64,34 @@ jobs:
             .cache/test
             test-results
           include-hidden-files: true
+          overwrite: true
+
+  first-use:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+      - run: npm run setup
+      - run: npm run build -- --local
+      - run: npx faultline doctor sandbox-templates/fastapi-pair
+      - run: npx faultline new course "$RUNNER_TEMP/my course" "REST APIs"
+      - run: npx faultline check "$RUNNER_TEMP/my course"
+      - run: npx playwright test tests/browser/walk-01-rest-apis.spec.ts -g 01-first-endpoint
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: logs-${{ matrix.os }}
+          path: test-results
           overwrite: true
