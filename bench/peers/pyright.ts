@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { initialize } from '../../src/page/ui/editor/python/initialize.ts'
 import { configFor } from '../../src/page/ui/editor/python/settings.ts'
@@ -36,7 +37,7 @@ export async function startPyrightServer(files: Record<string, string>, python: 
   }))
     fs.writeFileSync(path.join(project, name), text)
   const server = speak(project)
-  const root = `file://${project}`
+  const root = pathToFileURL(project).href
   await server.ask('initialize', {
     ...initialize.request,
     rootUri: root,
@@ -88,7 +89,7 @@ function speak(project: string): LanguageServer {
       }),
     tell: (method, params) => post({ method, params }),
     heard: (method) => new Promise((resolve) => waiting.set(method, resolve)),
-    address: (file) => `file://${path.join(project, file)}`,
+    address: (file) => pathToFileURL(path.join(project, file)).href,
     stop: () => void child.kill(),
   }
 }

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { findPython } from '../../src/node/bootstrap/python.mjs'
 import { exampleDraft } from '../../src/authoring/editing/new-drafts.ts'
 import { actsIn, type Act } from '../../src/authoring/recording/acts.ts'
 import { drawablesIn } from '../../src/authoring/recording/drawn-values.ts'
@@ -159,7 +160,10 @@ def test_it(lab: Lab, draw):
         )
       })
     const program = 'import json, sys\nfor text in json.load(sys.stdin.buffer): compile(text, text, "exec")'
-    expect(spawnSync('python3', ['-c', program], { input: JSON.stringify(checks), encoding: 'utf8' })).toMatchObject({
+    const [python = '', ...args] = findPython()
+    expect(
+      spawnSync(python, [...args, '-c', program], { input: JSON.stringify(checks), encoding: 'utf8' }),
+    ).toMatchObject({
       stderr: '',
       status: 0,
     })

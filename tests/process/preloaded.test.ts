@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../src/contract/files.ts'
 import { MachinePool } from '../../src/process/pool.ts'
@@ -5,7 +6,7 @@ import { memoryFor } from '../../src/process/preloaded.ts'
 import { runProgram } from '../../src/runtime/engine/run-program.ts'
 import { exec, image, LIMITS, platform } from './sandbox.ts'
 
-const base = new URL('../../public/sandbox/', import.meta.url).pathname
+const base = fileURLToPath(new URL('../../public/sandbox/', import.meta.url))
 const UVICORN = ['uvicorn', 'main:app']
 const wants = (source: string, argv = UVICORN, others: Files = {}) =>
   memoryFor({ argv, files: { '/app/main.py': source, ...others } })

@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { createProcessFactory } from '../../src/process/factory.ts'
 import type { LazyArchive, SandboxImage } from '../../src/process/image.ts'
@@ -19,7 +20,7 @@ async function run(
     rare,
     fetchRare: (archive) => fetchRare(own, archive),
   }
-  const pool = new MachinePool(own, { base: new URL('../../public/sandbox/', import.meta.url).pathname })
+  const pool = new MachinePool(own, { base: fileURLToPath(new URL('../../public/sandbox/', import.meta.url)) })
   const world = newWorld({
     request: runRequest({ ...SINGLE, 'main.py': main }),
     factory: createProcessFactory(pool, platform, { limits: LIMITS }),

@@ -11,7 +11,8 @@ import { foundIn, secretLines } from '../cli/solution-lines.ts'
 
 // @reads README.md SECURITY.md CONTRIBUTING.md
 
-const glob = (pattern: string): string[] => fs.globSync(pattern, { cwd: ROOT })
+const glob = (pattern: string): string[] =>
+  fs.globSync(pattern, { cwd: ROOT }).map((file) => file.replaceAll(path.sep, '/'))
 const { pages, contents } = renderManual((file) => file)
 const routes = new Set(
   pages.flatMap(({ route, sections }) => [route, ...sections.map(({ id }) => atHeading(route, id))]),
