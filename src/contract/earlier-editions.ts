@@ -2,11 +2,13 @@ import * as z from 'zod/mini'
 import { filesSchema } from './files.ts'
 import type { EarlierEdition, Lesson } from './lesson.ts'
 
-/** The file in a lesson's folder, and its compressed form beside the lesson's images in a site. */
+/** [D42] The file in a lesson's folder that `faultline archive` writes. */
+export const ARCHIVE = 'editions.jsonl'
+/** The one that `faultline new edition` writes, and its compressed form beside the lesson's images in a site. */
 export const EARLIER_EDITIONS = 'earlier-editions.json'
 export const SERVED_EDITIONS = 'earlier-editions.json.gz'
 
-const earlierEditionSchema = z.object({
+export const earlierEditionSchema = z.object({
   start: filesSchema,
   checks: z.record(z.string(), z.string()),
   asked: z.array(z.string()),

@@ -165,7 +165,7 @@ export interface LoadedLesson {
   opening?: ProseSection[]
   /** The images of the lesson's text, by their paths in its folder. The page finds them under lessons/ID/. */
   images?: Files
-  /** The editions that `faultline new edition` has archived, latest first. */
+  /** Its archived editions, latest first. */
   earlier?: EarlierEdition[]
   /** If the lesson differs between learners: all its variants. The first is this one. */
   variants?: LoadedLesson[]

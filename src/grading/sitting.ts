@@ -119,19 +119,23 @@ export async function replayOf(
       minutes: plan.limit / MINUTE,
       pause: plan.rules.pause,
       versions: record.versions ?? null,
-      notes: [...editionNotes(record, found), ...(isSameLog ? [] : [logNote(record, faultline)])],
+      notes: [...editionNotes(record, found, editions.file), ...(isSameLog ? [] : [logNote(record, faultline)])],
     }
   }
 }
 
-function editionNotes({ versions }: SittingRecord, { id, plan: { limit, rules }, earlier }: Found): string[] {
+function editionNotes(
+  { versions }: SittingRecord,
+  { id, plan: { limit, rules }, earlier }: Found,
+  archive = 'lessons/editions.json',
+): string[] {
   const terms = `${plural(limit / MINUTE, 'minute')}, ${pointsToPass(rules)} of ${pointsOf(rules)} points to pass`
   const counted = earlier
     ? `It was graded under the earlier edition ${id} of the lesson, from version ${earlier.course} of the course: ${terms}.`
     : `It was graded under the current edition, which draws the same tasks and files: ${terms}.`
   if (versions === undefined || versions.edition === id) return earlier ? [counted] : []
   const named = `The sitting names edition ${versions.edition}, from version ${versions.course} of the course`
-  return [`${named}, which lessons/editions.json does not have. ${counted}`]
+  return [`${named}, which ${archive} does not have. ${counted}`]
 }
 
 /** [Z9] Why the log of the replay is not the one that the candidate's page had. */

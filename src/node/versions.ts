@@ -23,6 +23,9 @@ const LITTER = new RegExp(
     String.raw`|(\.pyc|\.swp|~)$`,
 )
 
+/** In a lesson's folder, or beside a template's. */
+const ARCHIVES = /^([^/]+\.)?editions\.jsonl$/
+
 /** The installed package has no sources, so its package.json carries their digest (tools/package/make.ts). */
 interface Manifest {
   version: string
@@ -86,7 +89,7 @@ function filesAt(root: string, name: string): Named[] {
   const place = path.join(root, name)
   const stat = fs.statSync(place, { throwIfNoEntry: false })
   if (!stat?.isDirectory()) return stat ? [{ name, file: place }] : []
-  return listFiles(place, (one) => LITTER.test(one)).map((one) => ({
+  return listFiles(place, (one) => LITTER.test(one) || ARCHIVES.test(one)).map((one) => ({
     name: `${name}/${one}`,
     file: path.join(place, one),
   }))

@@ -13,7 +13,11 @@ const IS_SECRET = /(^|\/)(solution\/|reviews\/|mutants\/.*\.(py|diff)$|solution\
  */
 export function secretLines(folders: readonly string[]): string[] {
   const files = [...folders, 'sandbox-templates'].flatMap((folder) =>
-    listFiles(folder).map((name) => ({ name, text: fs.readFileSync(path.join(folder, name), 'utf8') })),
+    // An archive repeats the solutions, which would then count as open.
+    listFiles(folder, (name) => name.endsWith('editions.jsonl')).map((name) => ({
+      name,
+      text: fs.readFileSync(path.join(folder, name), 'utf8'),
+    })),
   )
   const open = files.flatMap(({ name, text }) => (IS_SECRET.test(name) ? [] : [text])).join('\n')
   const pieces = files

@@ -42,7 +42,7 @@ it('[Z10] a released sitting of the drill passes after its template and its rule
   expect(result).toMatchObject({ passed: true, points: 9, pointsMax: 11, needed: 8, minutes: 30 })
   expect(result.notes[0]).toMatch(/earlier edition .* 30 minutes, 8 of 11 points to pass/)
 
-  fs.rmSync(at('lessons/editions.json'))
+  fs.rmSync(at(`${drill}/editions.jsonl`))
   expect(await run('test', file, '--lesson', drill)).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('lessons/editions.json does not have') as string,

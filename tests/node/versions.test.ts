@@ -75,6 +75,8 @@ describe('versions', () => {
       'lessons/01-part/01-one/checks/__pycache__/test_one.pyc': 'x',
       'lessons/01-part/01-one/.DS_Store': 'x',
       'lessons/editions/files/0123': 'x',
+      'lessons/01-part/01-one/editions.jsonl': 'x',
+      'sandbox-templates/base.editions.jsonl': 'x',
       'site/index.html': 'x',
     }
     expect(await courseVersion(courseOf({ ...Object.fromEntries(onWindows), ...litter }))).toBe(

@@ -47,6 +47,10 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
     archive: ['src/grading/editions/archive.ts', 'archiveSchema'],
     edition: ['src/grading/editions/edition.ts', 'editionSchema'],
   },
+  archive: {
+    entry: ['src/course/lesson/archive/entries.ts', 'entrySchema'],
+    archivePath: ['src/contract/earlier-editions.ts', 'ARCHIVE'],
+  },
   'lesson-editions': { earlierEditions: ['src/contract/earlier-editions.ts', 'earlierEditionsSchema'] },
   'grades-read': { grades: ['src/grading/certify/results-file.ts', 'resultsSchema'] },
   evidence: { evidence: ['src/grading/evidence.ts', 'evidenceSchema'] },

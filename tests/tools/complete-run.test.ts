@@ -163,10 +163,9 @@ describe('npm run release', () => {
   })
 
   it('refuses lessons that have changed since their last published edition', () => {
-    const edition = (files: object): string => JSON.stringify({ digest: '', changes: {}, files })
-    const edited = { 'lesson-editions/1.json': edition({ 'lessons/a/b/lesson.md': 'as it was' }) }
+    const published = { 'lessons/published-editions.json': '{"digests": [""]}', 'lessons/a/b/lesson.md': '' }
+    const edited = { ...published, 'lessons/a/b/editions.jsonl': '{"type": "edit", "digest": ""}' }
     expect(() => requirePublishedEdition(tempFolder(edited))).toThrow('edition 2 of the lessons is not published')
-    const published = { ...edited, 'lesson-editions/2.json': edition({}) }
     expect(() => requirePublishedEdition(tempFolder(published))).not.toThrow()
   })
 

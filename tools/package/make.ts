@@ -25,7 +25,6 @@ const READ = [
   'python/native',
   'python/faultline/lab',
   'lessons',
-  'lesson-editions',
   'sandbox-templates',
   'src/course/certify',
   'src/cli/author/view.ts',

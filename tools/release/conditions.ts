@@ -1,4 +1,4 @@
-import { EditionArchive } from '../../src/course/lesson/edition-archive.ts'
+import { NumberedEditions } from '../../src/course/lesson/archive/numbered-editions.ts'
 import { plural } from '../../src/lib/plural.ts'
 import { git } from '../testing/git.ts'
 import type { Inputs } from '../testing/inputs/inputs.ts'
@@ -37,10 +37,14 @@ export function requireOwnCommit(root: string, version: string): void {
 
 /** Throws unless the lessons' edition is closed. Otherwise a later edit would change the courses that have adopted it. */
 export function requirePublishedEdition(root: string): void {
-  const { latest, archived } = new EditionArchive(root)
-  if (latest > archived.length)
+  const editions = new NumberedEditions(root)
+  const { latest, digests, folders } = editions
+  if (
+    latest > digests.length ||
+    folders.some((folder) => editions.archiveOf(folder).entries.some(({ draft }) => draft))
+  )
     throw new Error(
       `No release: edition ${latest} of the lessons is not published. ` +
-        'Run `npx node tools/archive-edition.ts --publish`, commit the result, and run the tests.',
+        'Run `npx node tools/release/publish-edition.ts`, commit the result, and run the tests.',
     )
 }

@@ -23,7 +23,7 @@ import { onInterrupt } from '../../node/interrupt.ts'
 import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
 import { isSitting } from '../../course/sitting/plan.ts'
 import { archiveEditions } from '../../grading/editions/course.ts'
-import { archiveNote } from '../../grading/editions/archive-note.ts'
+import { archiveNote, starterNote } from '../../grading/editions/archive-note.ts'
 import { warnOnce } from '../../node/warnings.ts'
 import { rewriteMutantsAsDiffs } from '../../authoring/mutant-diffs.ts'
 import type { Cache } from '../../authoring/cache-port.ts'
@@ -132,6 +132,8 @@ async function checkOne(
         : await archiveNote(course, loaded.lesson)
       if (note !== '') warnOnce(note)
     }
+    const unarchived = starterNote(loaded)
+    if (unarchived !== '') warnOnce(unarchived)
     if (asked.toDiffs && !isReadOnly && loaded.problems.length === 0) {
       const rewritten = await rewriteMutantsAsDiffs(host, loaded, options.mutant)
       line(dim(`  Rewrote ${plural(rewritten.length, 'mutant')} as ${rewritten.length === 1 ? 'a diff' : 'diffs'}.`))

@@ -1,10 +1,13 @@
 import { mkdir, readdir, stat, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { EARLIER_EDITIONS, earlierEditionsText, editionOfLesson } from '../../contract/earlier-editions.ts'
+import { EARLIER_EDITIONS, earlierEditionsText } from '../../contract/earlier-editions.ts'
 import { bytesOf, type Files } from '../../contract/files.ts'
+import { currentEditionsOf } from '../../course/lesson/archive/lesson-entries.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import type { Course } from '../../course/lesson/course.ts'
+import { readEarlierEditions } from '../../course/lesson/earlier-editions.ts'
+import { readFiles } from '../../course/lesson/load.ts'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
 import { namesOfChecks } from '../../contract/check-names.ts'
 import { lookUp } from '../../course/lesson/lesson-names.ts'
@@ -126,15 +129,16 @@ export async function newMutant(given: string, name: string): Promise<number> {
 export async function newEdition(given: string[]): Promise<number> {
   for (const name of given) {
     const loaded = await loadNamed(name)
-    const { lesson, folder, chosenBy, variants = [loaded], earlier = [] } = loaded
+    const { lesson, folder, chosenBy } = loaded
     if (chosenBy !== undefined || isInstalled(folder))
       throw new UsageError(`${name} is built in, so it cannot be changed.`)
     if (lesson.sitting) throw new UsageError(`${name} is a sitting. Archive it with: npx faultline check ${name} --fix`)
     if (loaded.fatal.length > 0)
       throw new UsageError(`${name} has problems. List them with: npx faultline check ${name}`)
-    const added = variants
-      .map((one) => editionOfLesson(one.lesson))
-      .filter((edition) => !earlier.some((other) => isDeepStrictEqual(edition, other)))
+    const earlier = readEarlierEditions(await readFiles(folder, []), [])
+    const added = currentEditionsOf(loaded).filter(
+      (edition) => !earlier.some((other) => isDeepStrictEqual(edition, other)),
+    )
     const file = path.join(folder, EARLIER_EDITIONS)
     if (added.length > 0) await writeFile(file, earlierEditionsText([...added, ...earlier]))
     say(added.length > 0 ? `Archived this edition in ${file}.` : `${file} already has this edition.`)

@@ -1,4 +1,5 @@
 import { Option, type Command } from 'commander'
+import type { ArchiveCommand } from '../commands/archive.ts'
 import type { AuthorCommand } from '../commands/author.ts'
 import type { CheckCommand } from '../commands/check.ts'
 import type { LessonsCommand } from '../commands/lessons.ts'
@@ -57,6 +58,20 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .addHelpText('after', ending('check'))
     .action(async (paths: string[], options: CheckCommand) =>
       done(await (await import('../commands/check.ts')).checkCommand(paths, options)),
+    )
+
+  program
+    .command('archive')
+    .summary('archive lessons, so that work done on them survives later edits')
+    .description(
+      'Stores the starters, checks, drills and exams as they are now. Run it before you first publish a lesson, and after each edit, so that links, drafts, certificates and sittings keep working.',
+    )
+    .argument('[path...]', 'lessons, parts or templates (default: the whole course)')
+    .option('-m, --message <text>', 'for a built-in lesson or template: tell instructors what changes')
+    .addOption(new Option('--check', 'write nothing, and fail if something is not archived').conflicts('message'))
+    .addHelpText('after', ending('archive'))
+    .action(async (paths: string[], options: ArchiveCommand) =>
+      done(await (await import('../commands/archive.ts')).archiveCommand(paths, options)),
     )
 
   program
@@ -121,7 +136,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
   make
     .command('edition')
     .description(
-      'Archives published lessons before you change them, so that links, drafts and certificates keep working.',
+      "Stores a lesson's starter and checks in its earlier-editions.json, before you change them. `faultline archive` replaces it.",
     )
     .argument('<lesson...>', 'their folders or names')
     .action(async (lessons: string[]) => done(await (await import('../commands/new.ts')).newEdition(lessons)))

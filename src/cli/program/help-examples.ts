@@ -9,6 +9,7 @@ import { ROOT } from '../../node/system/paths.ts'
 export type Topic =
   | 'all'
   | 'check'
+  | 'archive'
   | 'lessons'
   | 'editions'
   | 'new'
@@ -83,6 +84,7 @@ export function examplesIn(dir: string): Record<Topic, string[]> {
       `npx faultline check ${lesson} --mutant ${mutant} --seeds 1,2`,
       `npx faultline check ${lesson} --quick --json`,
     ],
+    archive: ['npx faultline archive DIR', `npx faultline archive ${lesson} --check`],
     lessons: ['npx faultline lessons', 'npx faultline lessons faultline/resilience'],
     editions: [
       'npx faultline editions --course DIR',

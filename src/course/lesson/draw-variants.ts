@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { ARCHIVE } from '../../contract/earlier-editions.ts'
 import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { withDrawn } from '../../contract/drawn-values.ts'
@@ -61,7 +62,7 @@ export function filesWith(files: Files, values: Record<string, string>): Files {
 export function drawProblems(files: Files, draw: Draw): SourceProblem[] {
   const names = Object.keys(draw)
   const wrong = Object.entries(files).flatMap(([file, text]) =>
-    typeof text !== 'string'
+    typeof text !== 'string' || file === ARCHIVE
       ? []
       : text.split('\n').flatMap((line, i) =>
           [...line.matchAll(/\b[Dd]rawn_(\w*)/g)]

@@ -3,16 +3,21 @@ import { isSame, textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { EarlierEdition, LoadedLesson } from '../../contract/lesson.ts'
 
-/** [D14] Reads a lesson's archive of editions; none if it has no archive. */
+export const DAMAGED_ARCHIVE = {
+  line: 1,
+  key: '',
+  message: 'the archive of editions is damaged, or from a newer version of Faultline',
+  help: 'Restore it from version control, or update Faultline.',
+}
+
+/** [D14] Reads a lesson's earlier-editions.json; none if it has no such file. */
 export function readEarlierEditions(files: Files, problems: SourceProblem[]): EarlierEdition[] {
   const text = textOf(files, EARLIER_EDITIONS)
   if (text === undefined) return []
   try {
     return earlierEditionsSchema.parse(JSON.parse(text)).editions
   } catch {
-    const message = 'the archive of editions is damaged, or from a newer version of Faultline'
-    const help = 'Restore it from version control, or update Faultline.'
-    problems.push({ file: EARLIER_EDITIONS, line: 1, key: '', message, help })
+    problems.push({ ...DAMAGED_ARCHIVE, file: EARLIER_EDITIONS })
     return []
   }
 }

@@ -1,16 +1,15 @@
-import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { bytesOf, type Files } from '../../contract/files.ts'
+import { NumberedEditions } from './archive/numbered-editions.ts'
+import { digestOfFiles } from './archive/source-folders.ts'
 import { BUILT_IN } from './built-in.ts'
-import { EditionArchive } from './edition-archive.ts'
 import { isFile, isFolder } from './lesson-folders.ts'
 import { userCache } from './user-cache.ts'
-import { EARLIER_EDITIONS } from '../../contract/earlier-editions.ts'
 
-let archive: EditionArchive | undefined
-export const builtInEditions = (): EditionArchive => (archive ??= new EditionArchive(BUILT_IN))
+let builtIn: NumberedEditions | undefined
+export const builtInEditions = (): NumberedEditions => (builtIn ??= new NumberedEditions(BUILT_IN))
 
 const folders = new Map<string, string>()
 
@@ -23,7 +22,7 @@ export function folderInEdition(edition: number, id: string): string {
   if (!folders.has(key)) {
     const editions = builtInEditions()
     const root = editions.hasChanged(edition, id)
-      ? unpacked({ ...editions.filesIn(edition, editions.foldersOf(edition, id)), ...archiveForPage(id) })
+      ? unpacked(editions.filesIn(edition, editions.foldersOf(edition, id)))
       : BUILT_IN
     folders.set(key, path.join(root, 'lessons', id))
   }
@@ -35,16 +34,6 @@ export const isUnpackedEdition = (place: string): boolean =>
   [cacheOfEditions(), ...(temporary ? [temporary] : [])].some((root) => path.resolve(place).startsWith(root + path.sep))
 
 const cacheOfEditions = (): string => path.join(userCache(), 'editions')
-
-function archiveForPage(id: string): Files {
-  const name = `lessons/${id}/${EARLIER_EDITIONS}`
-  return isFile(path.join(BUILT_IN, name)) ? { [name]: fs.readFileSync(path.join(BUILT_IN, name), 'utf8') } : {}
-}
-
-export const digestOfFiles = (files: Files): string =>
-  createHash('sha256')
-    .update(JSON.stringify(Object.entries(files).sort(([a], [b]) => (a < b ? -1 : 1))))
-    .digest('hex')
 
 /** Returns a folder with these files. If the cache cannot be written, that is one which lasts as long as this process. */
 function unpacked(files: Files): string {

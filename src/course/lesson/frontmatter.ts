@@ -26,6 +26,12 @@ export function peekAtFront<S extends z.ZodObject>(source: string, schema: S): z
   return begins && end > 0 ? readYaml(lines.slice(1, end).join('\n'), schema, '', []).data : null
 }
 
+/** Returns a lesson.md up to the end of its frontmatter; all of it if that has no end. */
+export function withoutBody(source: string): string {
+  const { lines, end } = split(source)
+  return end < 0 ? source : `${lines.slice(0, end + 1).join('\n')}\n`
+}
+
 /** Splits a lesson.md at its --- lines and reads the frontmatter between them. */
 export function readFront(source: string, file: string, problems: SourceProblem[]): Front {
   const { lines, begins, end } = split(source)

@@ -1,16 +1,20 @@
 import { readFile, stat } from 'node:fs/promises'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { ARCHIVE } from '../../contract/earlier-editions.ts'
 import { contentOf, textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import type { LoadedLesson } from '../../contract/lesson.ts'
+import type { EarlierEdition, LoadedLesson } from '../../contract/lesson.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { listed } from '../../lab/problems.ts'
+import { archivedEditions, earlierEditionsOf } from './archive/lesson-entries.ts'
 import { BUILT_IN } from './built-in.ts'
 import { BUILT_IN_LESSONS, lessonIn, readCourse, type Course, type CourseLesson } from './course.ts'
 import { placeOnPath } from './core-path.ts'
 import { entriesIn, foldersIn, isFile, isFolder } from './lesson-folders.ts'
+import { builtInEditions } from './edition-folders.ts'
 import { extrasFor } from './extras.ts'
+import { withoutBody } from './frontmatter.ts'
 import { inCourseWith } from './guards.ts'
 import { lessonsOfPart } from './lesson-order.ts'
 import type { LessonTargets } from './links.ts'
@@ -47,10 +51,35 @@ export async function loadLesson(dir: string, chosenBy?: string): Promise<Lesson
   return load({ ...lessonIn(course, dir), folder: dir }, course)
 }
 
-async function load(place: CourseLesson, course: Course): Promise<LessonOnDisk> {
+/**
+ * Loads only what learners' work depends on, which is several times faster: no text, steps, mutants or reviews. Of the
+ * problems, only the fatal ones mean anything.
+ */
+export async function loadBareLessons(course: Course, places: readonly CourseLesson[]): Promise<LessonOnDisk[]> {
+  const loaded: LessonOnDisk[] = []
+  const templates = await readTemplates([BUILT_IN, join(course.folder, '..')])
+  for (const place of places) loaded.push(await load(place, course, { read: readBareFiles, templates }))
+  return loaded
+}
+
+async function readBareFiles(folder: string, problems: SourceProblem[]): Promise<Files> {
+  const files = await readFiles(folder, problems, ['steps', 'mutants', 'reviews'])
+  return { ...files, 'lesson.md': withoutBody(textOf(files, 'lesson.md') ?? '') }
+}
+
+interface Sources {
+  read?: (folder: string, problems: SourceProblem[]) => Promise<Files>
+  templates?: Record<string, Files>
+}
+
+async function load(
+  place: CourseLesson,
+  course: Course,
+  { read = readFiles, templates }: Sources = {},
+): Promise<LessonOnDisk> {
   const { id, order, title, folder, isBuiltIn } = place
   const unreadable: SourceProblem[] = []
-  const files = await readFiles(folder, unreadable)
+  const files = await read(folder, unreadable)
   const unlinked = new Set<string>()
   const { part, opening, ...ofPart } = await readPart(place, course, unlinked)
   const loaded = parseVariants(files, {
@@ -59,20 +88,23 @@ async function load(place: CourseLesson, course: Course): Promise<LessonOnDisk> 
     title,
     part,
     // A course's template must not change a built-in lesson that uses one of the same name.
-    templates: await readTemplates([BUILT_IN, isBuiltIn ? join(folder, '..', '..', '..') : join(course.folder, '..')]),
+    templates:
+      templates ??
+      (await readTemplates([BUILT_IN, isBuiltIn ? join(folder, '..', '..', '..') : join(course.folder, '..')])),
     ...targetsOf(course, id, isBuiltIn),
     unlinked,
-    continued: await earlierMilestones(folder, files, course, (other) => readFiles(other, []), unreadable),
+    continued: await earlierMilestones(folder, files, course, (other) => read(other, []), unreadable),
     extras: await extrasFor(textOf(files, 'lesson.md') ?? ''),
   })
   const ofSplit: SourceProblem[] = []
-  const movedCheck = await movedCheckOf(loaded.lesson, files, place, course, (other) => readFiles(other, []), ofSplit)
+  const movedCheck = await movedCheckOf(loaded.lesson, files, place, course, (other) => read(other, []), ofSplit)
   const { title: name, reports, guards = isBuiltIn } = course.settings
   const about = { ...(name === undefined ? {} : { course: name }), ...(reports === undefined ? {} : { reports }) }
   const ofCourse = (problem: SourceProblem): SourceProblem => ({
     ...problem,
     file: pathFrom(folder, join(course.folder, problem.file)),
   })
+  const archived = isBuiltIn ? archivedUpTo(course.editionOf(id), id, unreadable) : archivedEditions(folder, unreadable)
   const whole = (one: LoadedLesson): LoadedLesson =>
     inCourseWith(guards, {
       ...one,
@@ -83,8 +115,16 @@ async function load(place: CourseLesson, course: Course): Promise<LessonOnDisk> 
       problems: [...unreadable, ...ofPart.problems, ...course.problems.map(ofCourse), ...ofSplit, ...one.problems],
       fatal: [...unreadable, ...ofPart.fatal, ...course.fatal.map(ofCourse), ...one.fatal],
     })
-  return { ...whole(loaded), folder, ...(loaded.variants ? { variants: loaded.variants.map(whole) } : {}) }
+  const variants = loaded.variants?.map(whole)
+  const current = whole(loaded)
+  const earlier = earlierEditionsOf({ ...current, ...(variants && { variants }) }, archived)
+  const withEarlier = (one: LoadedLesson): LoadedLesson => (earlier.length > 0 ? { ...one, earlier } : one)
+  return { ...withEarlier(current), folder, ...(variants && { variants: variants.map(withEarlier) }) }
 }
+
+/** An earlier edition of a built-in lesson is unpacked without its archive. */
+const archivedUpTo = (edition: number, id: string, problems: SourceProblem[]): EarlierEdition[] =>
+  archivedEditions(join(BUILT_IN_LESSONS, id), problems, builtInEditions().isPublished(edition) ? edition : undefined)
 
 const pathFrom = (folder: string, file: string): string => relative(folder, file).replaceAll(sep, '/')
 
@@ -213,12 +253,17 @@ export async function readTemplates(roots: string[]): Promise<Record<string, Fil
 const baseOf = (files: Files): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => path !== 'package.json' && !path.startsWith('checks/')))
 
-/** Every file under a folder by its POSIX path, in order of path. */
-export async function readFiles(folder: string, problems: SourceProblem[]): Promise<Files> {
+/** Every file under a folder by its POSIX path, in order of path. Never the archive, which may have solutions. */
+export async function readFiles(
+  folder: string,
+  problems: SourceProblem[],
+  without: readonly string[] = [],
+): Promise<Files> {
   const files: Files = {}
   const walk = async (prefix: string): Promise<void> => {
     for (const entry of entriesIn(join(folder, prefix))) {
       const path = prefix === '' ? entry.name : `${prefix}/${entry.name}`
+      if (path === ARCHIVE || without.includes(path)) continue
       if (entry.isDirectory()) await walk(path)
       else if (entry.isFile()) readInto(files, path, contentOf(await readFile(join(folder, path))), problems)
     }

@@ -3,7 +3,8 @@ import { namesOfChecks } from '../../contract/check-names.ts'
 import { textOf, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { builtInFolder, type Course, type CourseLesson } from './course.ts'
+import { archivedEditions } from './archive/lesson-entries.ts'
+import { BUILT_IN_LESSONS, builtInFolder, type Course, type CourseLesson } from './course.ts'
 import { readEarlierEditions } from './earlier-editions.ts'
 import { readFront } from './frontmatter.ts'
 
@@ -38,12 +39,13 @@ export async function movedCheckOf(
   const kept = namesOfChecks(Object.fromEntries(paths.map((path) => [path, textOf(first, path) ?? ''])))
   const taken = namesOfChecks(checks).filter((name) => !kept.includes(name))
   // A check of the oldest edition is in the most passes.
-  const archived = readEarlierEditions(first, []).toReversed()
+  const inArchive = archivedEditions(join(isOwn ? course.folder : BUILT_IN_LESSONS, from), [])
+  const archived = [...readEarlierEditions(first, []), ...inArchive].reverse()
   const moved = archived.flatMap((edition) => namesOfChecks(edition.checks)).find((name) => taken.includes(name))
   // A course may keep a built-in first half in the edition in which it was whole.
   if (moved !== undefined || !isOwn) return moved
   return refuse(
     `no check has moved here from an archived edition of ${from}, so its learners would lose half of their pass`,
-    'Archive the whole lesson with `faultline new edition` before you split it, and move checks under their old names.',
+    'Archive the whole lesson with `faultline archive` before you split it, and move checks under their old names.',
   )
 }

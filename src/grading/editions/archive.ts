@@ -1,20 +1,13 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod/mini'
-import { writeAtomic } from '../../node/system/files.ts'
+import { damagedArchive, newerArchive } from '../../course/lesson/archive/archive.ts'
+import { Contents, parseJson } from '../../course/lesson/archive/contents.ts'
 import { lessonsFolder } from '../../course/lesson/course.ts'
-import { DRAWS } from '../../course/sitting/draw-tasks.ts'
-import { UsageError } from '../../contract/usage-error.ts'
-import { addressOf, editionSchema, type Edition } from './edition.ts'
+import { saveArchive } from './save.ts'
+import { pack, unpack, type Archived } from './sitting-entries.ts'
 
-/** `course` and `faultline`: the versions with which the edition was first published. */
-export interface Archived {
-  id: string
-  course: string
-  faultline: string
-  edition: Edition
-}
-
+/** lessons/editions.json has the editions of those drills and exams of a course that have no archive of their own. */
 const FORMAT = 'faultline-editions'
 
 /** Editions share most of their files and tasks, so each is stored once, in `contents`, under its address. */
@@ -31,62 +24,34 @@ const archiveSchema = z.object({
   ),
   contents: z.record(z.string(), z.unknown()),
 })
-const listingSchema = z.record(z.string(), z.string())
 
 /** `courseDir`: as for courseVersion. */
 export const archiveOf = (courseDir: string): string => path.join(lessonsFolder(courseDir), 'editions.json')
 
-/** [Z10] The editions that a course has published, oldest first; none if it has no archive. */
+const storeOf = (file: string) => ({ file, contents: new Contents((why) => damagedArchive(file, why)) })
+
+/** [Z10] The editions in that file, oldest first; none if it is missing. */
 export function readArchive(file: string): Archived[] {
   if (!fs.existsSync(file)) return []
-  const damaged = (why: string): UsageError =>
-    new UsageError(
-      `${file} is damaged: ${why}. Restore it from version control: earlier sittings cannot be graded without it.`,
-    )
-  const newer = (): UsageError => new UsageError(`${file} is from a newer version of Faultline. Update Faultline.`)
-  const json = parsed(fs.readFileSync(file, 'utf8'))
-  if (json === undefined) throw damaged('it is not valid JSON')
-  if (Number(json?.version) > 1) throw newer()
+  const json = parseJson(fs.readFileSync(file, 'utf8')) as { version?: unknown } | null | undefined
+  if (json === undefined) throw damagedArchive(file, 'it is not valid JSON')
+  if (Number(json?.version) > 1) throw newerArchive(file)
   const archive = archiveSchema.safeParse(json).data
-  if (archive === undefined) throw damaged('it is not an archive of editions')
-  const content = (address: string): unknown => {
-    const value = archive.contents[address]
-    if (value !== undefined && addressOf(value) === address) return value
-    throw damaged(`the content ${address} is missing or edited`)
-  }
-  return archive.editions.map(({ id, course, faultline, start, tasks, ...rest }) => {
-    const listing = Object.entries(listingSchema.safeParse(content(start)).data ?? {})
-    const files = Object.fromEntries(listing.map(([name, address]) => [name, content(address)]))
-    const edition = editionSchema.safeParse({ ...rest, start: files, tasks: tasks.map(content) }).data
-    if (edition === undefined) throw damaged(`the edition ${id} is incomplete`)
-    if (!Object.hasOwn(DRAWS, edition.rules.draw)) throw newer()
-    return { id, course, faultline, edition }
-  })
-}
-
-function parsed(text: string): { version?: unknown } | null | undefined {
-  try {
-    return JSON.parse(text.replace(/^\uFEFF/, '')) as { version?: unknown } | null
-  } catch {
-    return undefined
-  }
+  if (archive === undefined) throw damagedArchive(file, 'it is not an archive of editions')
+  const store = storeOf(file)
+  for (const [address, value] of Object.entries(archive.contents))
+    store.contents.texts.set(address, JSON.stringify(value))
+  return archive.editions.map((packed) => unpack(store, packed))
 }
 
 export const writeArchive = (file: string, archived: readonly Archived[]): void =>
-  writeAtomic(file, archiveText(archived))
+  saveArchive(file, archiveText(archived))
 
 /** Has one line for each edition and each content, so that a new edition only adds lines. */
 export function archiveText(archived: readonly Archived[]): string {
-  const contents = new Map<string, unknown>()
-  const store = (value: unknown): string => {
-    contents.set(addressOf(value), value)
-    return addressOf(value)
-  }
-  const editions = archived.map(({ id, course, faultline, edition: { lesson, start, tasks, ...rest } }) => {
-    const listing = Object.fromEntries(Object.entries(start).map(([name, content]) => [name, store(content)]))
-    return JSON.stringify({ id, lesson, course, faultline, ...rest, start: store(listing), tasks: tasks.map(store) })
-  })
-  const lines = [...contents].map(([address, value]) => `"${address}": ${JSON.stringify(value)}`).sort()
+  const store = storeOf('editions.json')
+  const editions = archived.map((one) => JSON.stringify(pack(store, one)))
+  const lines = [...store.contents.texts].map(([address, text]) => `"${address}": ${text.toString()}`).sort()
   return [
     `{"format": "${FORMAT}", "version": 1,`,
     '"editions": [',

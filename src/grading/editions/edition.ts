@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import * as z from 'zod/mini'
-import { sha256 } from '../../node/system/files.ts'
 import { filesSchema } from '../../contract/files.ts'
 import { drawOf } from '../../course/sitting/draw-tasks.ts'
 import type { SittingLesson } from '../../course/sitting/plan.ts'
@@ -77,9 +76,6 @@ export async function currentEdition({ id, minutes, start, sitting }: SittingLes
     tasks: sitting.tasks.map((task) => ({ ...task, culprit: task.report?.service })),
   })
 }
-
-/** Names a value by its content. */
-export const addressOf = (value: unknown): string => sha256(JSON.stringify(value)).slice(0, 16)
 
 /** The edition as a lesson that can be drawn and played. What only the page shows is blank. */
 export function lessonOf({ lesson, minutes, start, rules, tasks }: Edition): SittingLesson {

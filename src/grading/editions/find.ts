@@ -7,9 +7,9 @@ import { loadWorld } from '../../course/lesson/load.ts'
 import { planOf, type Plan, type SittingLesson } from '../../course/sitting/plan.ts'
 import { editionOf } from '../../course/sitting/rules.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { Archived } from './archive.ts'
 import type { Editions } from './course.ts'
 import { lessonOf } from './edition.ts'
+import type { Archived } from './sitting-entries.ts'
 
 /** `earlier`: null if the sitting belongs to the lesson as it is now. */
 export interface Found {
@@ -25,7 +25,11 @@ const wroteNoVersions = ({ faultline }: Archived): boolean => !faultline.include
  * [Z10] Draws a sitting again, from the edition under which it was taken. The candidate's file only chooses among the
  * course's own editions. If the one that it names is missing, the newest that draws the same files will do.
  */
-export function findEdition(record: SittingRecord, lesson: SittingLesson, { current, archived }: Editions): Found {
+export function findEdition(
+  record: SittingRecord,
+  lesson: SittingLesson,
+  { current, archived, file = 'lessons/editions.json' }: Editions,
+): Found {
   const { versions } = record
   const named = archived.filter((one) => (versions ? one.id === versions.edition : wroteNoVersions(one)))
   for (const one of [...named, null, ...archived.toReversed()]) {
@@ -33,7 +37,7 @@ export function findEdition(record: SittingRecord, lesson: SittingLesson, { curr
     const plan = planOf(earlier ? lessonOf(earlier.edition) : lesson, record)
     if (editionOf(plan) === record.edition) return { id: earlier?.id ?? current, plan, earlier }
   }
-  const missing = 'the sitting was drawn from another edition of the lesson, which lessons/editions.json does not have.'
+  const missing = `the sitting was drawn from another edition of the lesson, which ${file} does not have.`
   const needed = versions
     ? `It needs version ${versions.course} of the course ` +
       `(edition ${versions.edition}, Faultline ${versions.faultline}).`

@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { stringify } from 'yaml'
+import { EARLIER_EDITIONS, earlierEditionsText } from '../../contract/earlier-editions.ts'
 import { textOf, type Files } from '../../contract/files.ts'
 import { hasProgram } from '../../contract/lab.ts'
 import type { Lesson, LoadedLesson } from '../../contract/lesson.ts'
@@ -47,6 +48,8 @@ export async function courseCopy(folder: string, loaded: LoadedLesson, isPublic:
     if (solved !== undefined) files[name] = isPublic && !packageLists.includes(solved) ? '' : content
     else if (isNeeded(name)) files[name] = content
   }
+  // [D14] The grader must not take an earlier starter for the learner's work.
+  if (loaded.earlier) files[EARLIER_EDITIONS] = earlierEditionsText(loaded.earlier)
   const text = textOf(source, 'lesson.md')!
   const { bodyLine, data } = readFront(text, 'lesson.md', [])
   files['lesson.md'] = `${text

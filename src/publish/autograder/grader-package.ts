@@ -18,15 +18,7 @@ export interface GraderPackage {
 /** Only a copy of the source has this program. The installed command packs its own folder. */
 const MAKER = path.join(ROOT, 'tools/autograder-package.ts')
 /** What grading does not read. The docs, lessons and templates also show solved code. */
-const LEFT_OUT = new Set([
-  'packed',
-  'docs',
-  'deploy',
-  'lessons',
-  'lesson-editions',
-  'sandbox-templates',
-  'node_modules',
-])
+const LEFT_OUT = new Set(['packed', 'docs', 'deploy', 'lessons', 'sandbox-templates', 'node_modules'])
 /** The pages at the top of the package link to the docs. */
 const isLeftOut = (name: string): boolean => LEFT_OUT.has(name) || /^[^/]+\.md$/.test(name)
 

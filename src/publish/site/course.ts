@@ -13,6 +13,7 @@ import { cardOf, jsonModule, lessonModule, reviewsModule } from '../../course/le
 import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
+import { starterNote } from '../../grading/editions/archive-note.ts'
 import { siteVersions } from '../../grading/editions/course.ts'
 import { problemsUnder, warnOfMisplaced, withoutRepeats } from '../../node/find-lessons.ts'
 import { authoringFiles } from './authoring-files.ts'
@@ -108,6 +109,7 @@ export async function siteCourse(
       ...noteOnLinks(whole),
       ...noteOnOrder(read),
       ...noteOnEditions(read),
+      ...whole.map(starterNote).filter((note) => note !== ''),
       ...(solutions ? [] : notesOnSolutions(whole, dealsExams ? shown.map(withoutPool) : shown)),
     ],
     problems: withoutRepeats([

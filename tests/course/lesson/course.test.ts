@@ -11,7 +11,7 @@ import { loadLesson, loadLessons } from '../../../src/course/lesson/load.ts'
 import { outlineOf } from '../../../src/course/lesson/outline.ts'
 import { lesson, splitCourse } from '../../cli/course.ts'
 import { folder } from '../../cli/faultline.ts'
-import { EditionArchive } from '../../../src/course/lesson/edition-archive.ts'
+import { NumberedEditions } from '../../../src/course/lesson/archive/numbered-editions.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 
 // @reads lessons/
@@ -66,7 +66,7 @@ describe('[D8] the parts of a course.yaml', () => {
   })
 
   it('change titles and openings, and leave the rest of a lesson as it is', async () => {
-    const loaded = await loadLessons(courseOf(`edition: ${new EditionArchive(ROOT).latest}\n${MIXED}`, MINE))
+    const loaded = await loadLessons(courseOf(`edition: ${new NumberedEditions(ROOT).latest}\n${MIXED}`, MINE))
     expect(loaded.flatMap(({ problems }) => problems)).toEqual([])
     expect(loaded.map(({ lesson }) => lesson.part.title)).toEqual([
       'Observability',
@@ -334,7 +334,7 @@ describe('[D24] the second half of a split lesson', () => {
 
 it('[D20] finds a template and drawn values however the frontmatter is written', () => {
   const text = '--- \ntemplate: "fastapi-pair"\n"draw": {item: [cup, pot]}\n---\n'
-  const archive = new EditionArchive(courseOf('', { 'lessons/01-mine/01-hello/lesson.md': text }))
+  const archive = new NumberedEditions(courseOf('', { 'lessons/01-mine/01-hello/lesson.md': text }))
   expect(archive.foldersOf(1, '01-mine/01-hello')).toContain('sandbox-templates/fastapi-pair')
   expect(drawIn({ 'lesson.md': text })).toEqual({ item: ['cup', 'pot'] })
 })

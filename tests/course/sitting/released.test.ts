@@ -18,7 +18,7 @@ import { recordOf } from './quiz.ts'
 
 /**
  * released/ has sittings that the page of Faultline 0.1.0 saved, and in draws.json what it drew from the seeds 0 to 19.
- * Candidates hold such files. If a test here fails, repair the code or lessons/editions.json, never these files.
+ * Candidates hold such files. If a test here fails, repair the code or the archives, never these files.
  */
 const released = (name: string): string => fs.readFileSync(path.join(import.meta.dirname, 'released', name), 'utf8')
 
@@ -65,7 +65,7 @@ describe.each([
   })
 
   it('the current edition is in the archive', () => {
-    const help = `Run \`npx faultline check lessons/${record.lesson} --fix\`, and commit lessons/editions.json`
+    const help = 'Run `npx faultline archive`'
     expect(
       editions.archived.map(({ id }) => id),
       help,
