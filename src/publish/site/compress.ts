@@ -19,9 +19,10 @@ const KEPT = path.join(CACHE, 'compressed')
 
 export type Encoding = 'gz' | 'br'
 
-const encoders: Record<Encoding, (bytes: Uint8Array) => Promise<Uint8Array>> = {
-  gz: (bytes) => gzip(bytes, { level: 9 }),
-  br: (bytes) =>
+const encoders = {
+  'quick.gz': (bytes: Uint8Array) => gzip(bytes, { level: 6 }),
+  gz: (bytes: Uint8Array) => gzip(bytes, { level: 9 }),
+  br: (bytes: Uint8Array) =>
     brotli(bytes, {
       params: {
         [zlib.constants.BROTLI_PARAM_QUALITY]: brotliLevel(bytes.length),
@@ -35,7 +36,7 @@ const encoders: Record<Encoding, (bytes: Uint8Array) => Promise<Uint8Array>> = {
  * Compresses the bytes, and returns the file that has the result. It is cached by content, so that an unchanged
  * interpreter is not compressed again at each build.
  */
-export async function compressed(bytes: Uint8Array, encoding: Encoding): Promise<string> {
+export async function compressed(bytes: Uint8Array, encoding: keyof typeof encoders): Promise<string> {
   const kept = path.join(KEPT, `${sha256(bytes)}.${LEVELS}.${encoding}`)
   if (!fs.existsSync(kept)) writeAtomic(kept, await encoders[encoding](bytes))
   return kept
@@ -53,7 +54,8 @@ export async function addVariants(folder: string, encodings: readonly Encoding[]
       const content = fs.readFileSync(file)
       return (content.length < SMALLEST ? [] : encodings).map(async (encoding) => {
         const variant = await compressed(content, encoding)
-        if (fs.statSync(variant).size < content.length) fs.copyFileSync(variant, `${file}.${encoding}`)
+        // A server may be running, and must never send half a file.
+        if (fs.statSync(variant).size < content.length) writeAtomic(`${file}.${encoding}`, fs.readFileSync(variant))
       })
     }),
   )

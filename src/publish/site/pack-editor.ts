@@ -18,7 +18,7 @@ export async function packEditor(editor: string, folder: string, packing: Packin
   const store = async (name: string, bytes: Uint8Array): Promise<SiteFile> => {
     const file = describe(name, bytes)
     const xz = target === 'platform' && (await xzOf?.({ name, bytes, isMemory: false }))
-    return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file)
+    return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file, target)
   }
   const files: (SiteFile | Promise<SiteFile>)[] = []
   if (target === 'platform') {
@@ -59,5 +59,5 @@ function storeStandIns(modules: readonly Entry[], reason: string, folder: string
   )
   const names = modules.flatMap(([name]) => (/\.pyi?$/.test(name) ? name.replace(/\.py$/, '.pyi') : []))
   const archive = storedZip(names.map((name) => [name, stub]))
-  return storeGzipped(archive, folder, describe('stand-ins.zip', archive))
+  return storeGzipped(archive, folder, describe('stand-ins.zip', archive), 'platform')
 }

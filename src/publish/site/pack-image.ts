@@ -53,7 +53,7 @@ export async function packImage(image: string, folder: string, packing: Packing)
     const bytes = read(file)
     const isMemory = file.path === MORE_FILE || file.path.includes('/memory/')
     const xz = isForXz(file) && (await xzOf({ name: file.path, bytes, isMemory }))
-    return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file)
+    return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file, target)
   }
   const storeAll = (files: ImageFile[]): Promise<ImageFile[]> => Promise.all(files.map(store))
   const [files, libs, optional, snapshot] = await Promise.all([

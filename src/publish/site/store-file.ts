@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { nameInSite, type SiteFile } from '../../lib/site-file.ts'
 import { compressed } from './compress.ts'
+import type { Packing } from './packing.ts'
 
 /** Copies a compressed file into a folder of a site, and returns the manifest's entry for it. */
 export function storeAs<File extends SiteFile>(form: 'gz' | 'xz', from: string, folder: string, file: File): File {
@@ -17,4 +18,5 @@ export const storeGzipped = async <File extends SiteFile>(
   bytes: Uint8Array,
   folder: string,
   file: File,
-): Promise<File> => storeAs('gz', await compressed(bytes, 'gz'), folder, file)
+  target: Packing['target'],
+): Promise<File> => storeAs('gz', await compressed(bytes, target === 'local' ? 'quick.gz' : 'gz'), folder, file)
