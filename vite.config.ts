@@ -1,4 +1,5 @@
 import react from '@vitejs/plugin-react'
+import { withFilter } from 'vite'
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { ROOT } from './src/node/system/paths.ts'
 import { REDOC } from './tools/redoc.ts'
@@ -62,6 +63,9 @@ function testProjects(): TestProjectConfiguration[] {
   }))
 }
 
+/** Without it, the bundler would call a plugin for each of the page's thousands of modules. */
+const ONLY_VIRTUAL = { resolveId: { id: /^virtual:/ }, load: { id: /virtual:/ } }
+
 const libraries = new BundledLibraries()
 
 /** The mode `any-course` builds a page that gets its course afterwards. */
@@ -70,9 +74,11 @@ export default defineConfig(({ mode }) => ({
     react(),
     oneLanguage(),
     separateZod(),
-    manual(),
-    ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),
-    projectPackages(),
+    ...[
+      manual(),
+      ...(mode === 'any-course' ? [anyCourse(), launcher()] : [lessons(), lessonPackages()]),
+      projectPackages(),
+    ].map((plugin) => withFilter(plugin, ONLY_VIRTUAL)),
     preloadLesson(),
     sandboxWorker([libraries.plugin()]),
     libraries.plugin(),
@@ -91,6 +97,7 @@ export default defineConfig(({ mode }) => ({
     },
     // The editor is one large chunk that loads when a lesson is opened.
     chunkSizeWarningLimit: 6000,
+    reportCompressedSize: false,
     // Whoever imports one name of these folders gets its file alone, not all that their index.ts names.
     rolldownOptions: {
       output: { codeSplitting: { groups } },

@@ -45,6 +45,8 @@ export function lessons(root = ROOT): Plugin {
   let serving = false
   return {
     name: 'faultline:lessons',
+    // Lets the plugin of packages use the same lessons, which take seconds to read.
+    api: loaded,
     configResolved(config) {
       serving = config.command === 'serve'
     },

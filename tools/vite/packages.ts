@@ -2,6 +2,7 @@ import path from 'node:path'
 import type { Plugin } from 'vite'
 import { OFFLINE_NEEDS } from '../../src/contract/offline.ts'
 import { INDEX_SETTING } from '../../src/contract/packages.ts'
+import type { LessonOnDisk } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import type { PackageFiles } from '../../src/publish/site/package-files.ts'
 import { readLessons } from './lessons.ts'
@@ -16,11 +17,18 @@ const ID = 'virtual:packages'
 const USERS = 'virtual:lessons-with-packages'
 const FOLDER = 'packages'
 
+/** The mode `quick` compresses them less. */
 export function lessonPackages(root = ROOT): Plugin {
+  let isQuick = false
+  let lessons = (): Promise<LessonOnDisk[]> => readLessons(root)
   let loading: Promise<PackageFiles> | undefined
-  const loaded = () => (loading ??= packagesOf(root))
+  const loaded = () => (loading ??= lessons().then((all) => packagesOf(all, isQuick)))
   return {
     name: 'faultline:packages',
+    configResolved({ mode, plugins }) {
+      lessons = (plugins.find(({ name }) => name === 'faultline:lessons')?.api as typeof lessons | undefined) ?? lessons
+      isQuick = mode === 'quick'
+    },
     buildStart() {
       loading = undefined
     },
@@ -46,11 +54,11 @@ export function lessonPackages(root = ROOT): Plugin {
   }
 }
 
-async function packagesOf(root: string): Promise<PackageFiles> {
+async function packagesOf(all: LessonOnDisk[], isQuick: boolean): Promise<PackageFiles> {
   const { packageFiles } = await own<typeof import('../../src/publish/site/package-files.ts')>(
     'src/publish/site/package-files.ts',
   )
-  return packageFiles(await readLessons(root))
+  return packageFiles(all, { isQuick })
 }
 
 const EXTRAS = 'virtual:package-extras'
