@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { sha256, sha256File, writeAtomic } from '../src/node/system/files.ts'
-import { sourcesOf } from '../src/node/system/imports.ts'
+import { importsIn, isScript, reachable, sourcesOf } from '../src/node/system/imports.ts'
 import { CACHE, ROOT } from '../src/node/system/paths.ts'
 import { Progress } from '../src/node/system/step-progress.ts'
 
@@ -15,12 +15,35 @@ export interface Step {
   inputs: string[]
   /** Absolute paths of files and folders that exist once the step is done. */
   outputs: string[]
-  run(progress: Progress): Promise<void> | void
+  /** Runs the step although its inputs and outputs are as it left them. */
+  isWanted?: boolean
+  /** `made` waits for another step of the plan, whose outputs this one needs only part of the way through. */
+  run(progress: Progress, made: Made): Promise<void> | void
 }
+
+export type Made = (task: string) => Promise<void>
 
 /** For a step's inputs: the hashes of a script, and of all that it imports or starts. */
 export const hashSources = (script: string): string[] =>
   sourcesOf(ROOT, [script]).map((file) => sha256File(path.join(ROOT, file)))
+
+/** The same for the modules of a bundle, which contains nothing of the programs that they only start. */
+export function hashImports(scripts: string[]): string[] {
+  const hashes: string[] = []
+  reachable(scripts, (file) => {
+    if (!fs.existsSync(path.join(ROOT, file))) return []
+    const content = fs.readFileSync(path.join(ROOT, file))
+    hashes.push(sha256(content))
+    return isScript(file) ? importsIn(file, content.toString()) : []
+  })
+  return hashes
+}
+
+/** For a step's inputs: stands for the hash of a large file that another step writes. Some copies keep only seconds. */
+export function stateOf(folder: string, name: string): string {
+  const { size, mtimeMs } = fs.statSync(path.join(folder, name))
+  return `${name} ${size} ${Math.floor(mtimeMs / 1000)}`
+}
 
 const STAMPS = path.join(CACHE, 'steps')
 
@@ -36,7 +59,7 @@ const outputState = (step: Step): string[] =>
 
 export function isFresh(step: Step, stamps = STAMPS): boolean {
   const stamp = stampFile(step, stamps)
-  if (!fs.existsSync(stamp)) return false
+  if (step.isWanted || ![stamp, ...step.outputs].every((file) => fs.existsSync(file))) return false
   return fs.readFileSync(stamp, 'utf8') === stampText(step, outputState(step))
 }
 
@@ -44,11 +67,11 @@ const stampText = (step: Step, outputs: string[]): string =>
   JSON.stringify({ key: sha256(step.inputs.join('\n')), outputs })
 
 /** Runs the step unless its outputs are up to date. Returns whether it ran. */
-export async function runStep(step: Step, stamps = STAMPS): Promise<boolean> {
+export async function runStep(step: Step, stamps = STAMPS, made: Made = async () => {}): Promise<boolean> {
   if (isFresh(step, stamps)) return false
   fs.rmSync(stampFile(step, stamps), { force: true })
   const progress = new Progress(step.name)
-  await step.run(progress)
+  await step.run(progress, made)
   progress.end()
   writeAtomic(stampFile(step, stamps), stampText(step, outputState(step)))
   return true

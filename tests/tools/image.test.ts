@@ -1,10 +1,13 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { unzipSync } from 'fflate'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import type { ImageManifest } from '../../src/process/image.ts'
+import { readLock } from '../../src/node/packages/lock-file.ts'
+import { expectPreinstalled, preinstalledPackages } from '../../src/node/packages/preinstalled.ts'
 import { sha256 } from '../../src/node/system/files.ts'
 import { IMAGE, PYODIDE, ROOT } from '../../src/node/system/paths.ts'
+import { wheelPath } from '../../tools/sandbox/fetch-wheels.ts'
 
 /** Reads a file of the image that set-up has made. */
 const read = (name: string): Uint8Array => fs.readFileSync(path.join(IMAGE, name))
@@ -38,6 +41,14 @@ describe('public/sandbox', () => {
       (JSON.parse(fs.readFileSync(path.join(PYODIDE, 'package.json'), 'utf8')) as { version: string }).version,
       '3.14.2',
     ])
+  })
+
+  it('has the packages that the page, which is bundled meanwhile, expects from their wheels', async () => {
+    const described = async (): Promise<string> => JSON.stringify([...(await preinstalledPackages())])
+    const ofImage = await described()
+    expectPreinstalled({ packages: readLock(), archives: readLock().map(wheelPath) })
+    onTestFinished(() => expectPreinstalled(undefined))
+    expect(await described()).toBe(ofImage)
   })
 
   it('holds compiled code, and sources only where something reads them', () => {

@@ -1,7 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { sourcesOf } from '../../src/node/system/imports.ts'
+import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { exclusively } from '../../tools/mutex.ts'
+import { pageSources } from '../../tools/site/page-steps.ts'
 import { isFresh, runStep, type Step } from '../../tools/steps.ts'
 import { tempFolder } from './temp.ts'
 
@@ -40,6 +43,13 @@ describe('set-up steps', () => {
     expect(runs).toHaveLength(3)
   })
 
+  it('is never fresh without its outputs, even if it has not made them', async () => {
+    const folder = tempFolder()
+    const step: Step = { ...writing(folder, ['a'], []), run() {} }
+    await runStep(step, folder)
+    expect(isFresh(step, folder)).toBe(false)
+  })
+
   it('does a step that failed again', async () => {
     const folder = tempFolder()
     const runs: string[] = []
@@ -55,6 +65,22 @@ describe('set-up steps', () => {
     await expect(runStep(failing, folder)).rejects.toThrow('stopped')
     expect(isFresh(step, folder)).toBe(false)
     expect(await runStep(step, folder)).toBe(true)
+  })
+})
+
+describe('what steps are keyed on', () => {
+  const within = (files: string[], folders: RegExp): string[] => files.filter((file) => folders.test(file))
+
+  it('is for the page neither the school nor the test runner', () => {
+    expect(within(pageSources(), /^(src\/school|tools\/testing|tests)\//)).toEqual([])
+    expect(pageSources()).toEqual(expect.arrayContaining(['src/runtime/local/worker.ts', 'src/course/lesson/load.ts']))
+  })
+
+  it('is for the command neither the lessons, the docs nor the test runner', () => {
+    const sources = sourcesOf(ROOT, ['tools/command.ts'])
+    expect(within(sources, /^(lessons|docs|tools\/testing|tests)\//)).toEqual([])
+    const bundled = JSON.parse(fs.readFileSync(path.join(CACHE, 'command/sources.json'), 'utf8')) as string[]
+    expect(bundled.filter((file) => !sources.includes(file.split('?')[0]!))).toEqual(['package-lock.json'])
   })
 })
 

@@ -5,7 +5,8 @@ import { listFiles, replaceFolder, sha256File } from '../../src/node/system/file
 import { CACHE, IMAGE, ROOT } from '../../src/node/system/paths.ts'
 import type { SiteFile } from '../../src/lib/site-file.ts'
 import { REDOC } from '../redoc.ts'
-import { bundleHost } from './bundle.ts'
+import { bundlePrograms } from '../bundle-programs.ts'
+import { ENTRIES, INSTEAD } from './programs.ts'
 import { NOTICES_FILE } from '../../src/lib/manual.ts'
 import { copyManual } from '../manual/copy.ts'
 import { noticesText } from '../notices/notice.ts'
@@ -33,7 +34,13 @@ const packageJson = () => ({
 export async function makePackage(folder = PACKAGE, { image = true } = {}): Promise<string> {
   const next = `${folder}.next`
   fs.rmSync(next, { recursive: true, force: true })
-  const notices = (await bundleHost(path.join(next, 'dist'))).notices()
+  // With their dependencies, so that nothing else has to be installed.
+  const libraries = await bundlePrograms(path.join(next, 'dist'), {
+    entries: ENTRIES,
+    instead: INSTEAD,
+    target: 'node20',
+  })
+  const notices = libraries.notices()
   const main = path.join(next, 'dist', 'main.js')
   fs.writeFileSync(main, `#!/usr/bin/env node\n${fs.readFileSync(main, 'utf8')}`, { mode: 0o755 })
   fs.writeFileSync(path.join(next, 'package.json'), `${JSON.stringify(packageJson(), null, 2)}\n`)

@@ -3,6 +3,7 @@ import path from 'node:path'
 import { strToU8, unzipSync } from 'fflate'
 import { CRYPTOGRAPHY } from '../../src/contract/packs.ts'
 import { archiveOf } from '../../src/node/packages/archive.ts'
+import { Compiler } from '../../src/node/packages/compiler.ts'
 import { hashFolder, listFiles, sha256File, writeAtomic } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { PACKAGES_ROOT, packFile } from '../../src/process/image.ts'
@@ -32,7 +33,10 @@ export function cryptographyStep(): Step {
         `${name}-${version}.dist-info/METADATA`,
         strToU8(`Metadata-Version: 2.1\nName: ${name}\nVersion: ${version}\n`),
       )
-      writeAtomic(output, compressed(unzipSync(await archiveOf(files, `${PACKAGES_ROOT}/${name}`))))
+      writeAtomic(
+        output,
+        compressed(unzipSync(await archiveOf(files, `${PACKAGES_ROOT}/${name}`, await Compiler.start()))),
+      )
     },
   }
 }

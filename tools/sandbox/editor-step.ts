@@ -1,27 +1,23 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { strToU8, unzipSync } from 'fflate'
-import { zipSources } from '../../src/publish/site/split-sources.ts'
+import type { Entry } from '../../src/publish/site/split-sources.ts'
 import { hashFolder, listFiles, megabytes, sha256File, writeAtomic } from '../../src/node/system/files.ts'
-import { fetchNpmPackage } from '../../src/node/system/npm-package.ts'
-import { EDITOR, LOCK, ROOT } from '../../src/node/system/paths.ts'
+import { readNpmPackage } from '../../src/node/system/npm-package.ts'
+import { CACHE, EDITOR, LOCK, ROOT } from '../../src/node/system/paths.ts'
 import { WHEEL_PACKS } from '../../src/contract/packs.ts'
 import type { EditorManifest, SiteFile } from '../../src/lib/site-file.ts'
 import type { Step } from '../steps.ts'
 import { wheelPath } from './fetch-wheels.ts'
 import { readLock, type LockedWheel } from '../../src/node/packages/lock-file.ts'
-import { PYRIGHT, PYRIGHT_WORKER, splitWorker } from './pyright.ts'
+import { PYRIGHT, RUFF } from './npm-archives.ts'
+import { PYRIGHT_WORKER, splitWorker } from './pyright.ts'
 import { isDropped } from './trim.ts'
 
 /**
  * Makes the files from which the editor knows Python, in a separate folder. The page loads them after everything else.
  */
 const out = (name: string): string => path.join(EDITOR, name)
-
-const RUFF = {
-  name: '@astral-sh/ruff-wasm-web@0.16.9',
-  integrity: 'sha512-W7hoHDDy1LE/GXLTEh2y16iJkOlKybHdm4yiI9XJ88Lbx6/eimcZWsvvsBZ8qDBo8Y8E9U+ziP/6Tsua/jFcFQ==',
-}
 
 /** Modules with which the sandbox replaces packages that have compiled parts. */
 const STAND_INS = { bcrypt: 'bcrypts.py', greenlet: 'greenlets.py', uvloop: 'uvloops.py' }
@@ -32,22 +28,18 @@ const standIn = (name: string): string => path.join(ROOT, 'python', 'faultline',
 const LAB = path.join(ROOT, 'python', 'faultline', 'lab')
 const labModules = (): string[] => listFiles(LAB).filter((name) => name.endsWith('.py'))
 
-export function editorStep(): Step {
-  const own = ['editor-step.ts', 'pyright.ts', 'trim.ts'].map((name) => path.join(ROOT, 'tools/sandbox', name))
+const OWN = ['editor-step.ts', 'pyright.ts', 'trim.ts'].map((name) => path.join(ROOT, 'tools/sandbox', name))
+/** The stubs that Pyright's bundle had in it. */
+const TYPESHED = path.join(CACHE, 'typeshed.json')
+
+export function editorProgramsStep(): Step {
   return {
-    name: 'Python for the editor',
-    inputs: [
-      LOCK,
-      ...own,
-      ...Object.values(STAND_INS).map(standIn),
-      ...labModules().map((name) => path.join(LAB, name)),
-    ]
-      .map(sha256File)
-      .concat(hashFolder(STUBS), ...WHEEL_PACKS.map(({ sha256 }) => sha256)),
-    outputs: ['pyright.js', 'ruff.js', 'ruff_wasm_bg.wasm', 'sources.zip', 'manifest.json', 'LICENSES.txt'].map(out),
-    run(progress) {
-      const ruff = fetchNpmPackage(RUFF)
-      const pyright = fetchNpmPackage(PYRIGHT)
+    name: 'Ruff and Pyright',
+    inputs: [RUFF.integrity, PYRIGHT.integrity, ...OWN.map(sha256File)],
+    outputs: [...['pyright.js', 'ruff.js', 'ruff_wasm_bg.wasm', 'LICENSES.txt'].map(out), TYPESHED],
+    run() {
+      const ruff = readNpmPackage(RUFF)
+      const pyright = readNpmPackage(PYRIGHT)
       writeAtomic(out('ruff.js'), ruff('package/ruff_wasm.js'))
       writeAtomic(out('ruff_wasm_bg.wasm'), ruff('package/ruff_wasm_bg.wasm'))
       const { code, typeshed } = splitWorker(pyright(PYRIGHT_WORKER).toString('utf8'))
@@ -60,7 +52,28 @@ export function editorStep(): Step {
           `typeshed\n\n${typeshed['/typeshed/LICENSE']}`,
         ].join('\n\n'),
       )
-      const archive = sourcesOf(readLock(), typeshed)
+      writeAtomic(TYPESHED, JSON.stringify(typeshed))
+    },
+  }
+}
+
+export function editorSourcesStep(): Step {
+  return {
+    name: 'Python for the editor',
+    inputs: [
+      LOCK,
+      ...OWN,
+      ...Object.values(STAND_INS).map(standIn),
+      ...labModules().map((name) => path.join(LAB, name)),
+    ]
+      .map(sha256File)
+      .concat(hashFolder(STUBS), RUFF.integrity, PYRIGHT.integrity, ...WHEEL_PACKS.map(({ sha256 }) => sha256)),
+    outputs: ['sources.zip', 'manifest.json'].map(out),
+    async run(progress) {
+      // Imported here because it is slow to load, and most set-ups have nothing to do.
+      const { zipSources } = await import('../../src/publish/site/split-sources.ts')
+      const typeshed = JSON.parse(fs.readFileSync(TYPESHED, 'utf8')) as Record<string, string>
+      const archive = zipSources(sourcesOf(readLock(), typeshed))
       writeAtomic(out('sources.zip'), archive)
       const manifest: EditorManifest = { files: ['sources.zip', 'ruff_wasm_bg.wasm'].map(describe) }
       writeAtomic(out('manifest.json'), JSON.stringify(manifest))
@@ -102,7 +115,7 @@ class Session:
 }
 
 /** Returns the sandbox's packages as sources and stubs, and the stubs of the standard library. */
-function sourcesOf(wheels: readonly LockedWheel[], typeshed: Readonly<Record<string, string>>): Uint8Array {
+function sourcesOf(wheels: readonly LockedWheel[], typeshed: Readonly<Record<string, string>>): Entry[] {
   const entries = new Map<string, Uint8Array>()
   const add = (name: string, content: Uint8Array) => entries.set(name, content)
   for (const wheel of wheels) {
@@ -127,7 +140,7 @@ function sourcesOf(wheels: readonly LockedWheel[], typeshed: Readonly<Record<str
     if (stubsFor === undefined || names.has(stubsFor.toLowerCase().replaceAll(/[-_.]+/g, '-')))
       add(file.slice(1), strToU8(text))
   }
-  return zipSources([...entries])
+  return [...entries]
 }
 
 /** A package's stubs, and the sources of only those modules that have none. */

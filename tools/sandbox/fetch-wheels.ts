@@ -3,8 +3,15 @@ import path from 'node:path'
 import { sha256File, writeAtomic } from '../../src/node/system/files.ts'
 import { CACHE, WHEELS } from '../../src/node/system/paths.ts'
 import type { Progress } from '../../src/node/system/step-progress.ts'
-import { PYTHON, SOURCES, sourceOf, type LockedWheel, type Source } from '../../src/node/packages/lock-file.ts'
-import { findPip, lastError, runPip, type Pip } from '../../src/node/packages/pip.ts'
+import {
+  formatLock,
+  PYTHON,
+  SOURCES,
+  sourceOf,
+  type LockedWheel,
+  type Source,
+} from '../../src/node/packages/lock-file.ts'
+import { findPip, lastError, runPip, runWithPip, type Pip } from '../../src/node/packages/pip.ts'
 
 /**
  * The number of wheels per call of pip. pip keeps the files of a finished call, so a stopped set-up loses at most one
@@ -26,12 +33,14 @@ const sizeOf = (wheel: LockedWheel): number => fs.statSync(wheelPath(wheel)).siz
  */
 export async function fetchWheels(wheels: LockedWheel[], progress: Progress): Promise<void> {
   const missing = wheels.filter((wheel) => !isThere(wheel))
-  let done = wheels.length - missing.length
-  let bytes = wheels.filter((wheel) => !missing.includes(wheel)).reduce((sum, wheel) => sum + sizeOf(wheel), 0)
-  progress.at(done, wheels.length, bytes)
   if (missing.length === 0) return
   const pip = await findPip()
-  const waiting = batches(missing)
+  await fetchNamed(pip, missing)
+  const rest = missing.filter((wheel) => !isThere(wheel))
+  let done = wheels.length - rest.length
+  let bytes = wheels.filter((wheel) => !rest.includes(wheel)).reduce((sum, wheel) => sum + sizeOf(wheel), 0)
+  progress.at(done, wheels.length, bytes)
+  const waiting = batches(rest)
   const fetchOn = async (): Promise<void> => {
     for (let batch = waiting.shift(); batch !== undefined; batch = waiting.shift()) {
       await fetchBatch(pip, batch)
@@ -48,6 +57,14 @@ export async function fetchWheels(wheels: LockedWheel[], progress: Progress): Pr
     ),
   )
   for (const one of ended) if (one.status === 'rejected') throw one.reason
+}
+
+/** Fetches what it can, with a fraction of the work of `pip download`. That fetches the rest, or says why it cannot. */
+async function fetchNamed(pip: Pip, wheels: LockedWheel[]): Promise<void> {
+  const list = path.join(CACHE, 'pip-named.txt')
+  writeAtomic(list, formatLock(wheels))
+  await runWithPip(pip, path.join(import.meta.dirname, 'named_files.py'), [WHEELS, list])
+  fs.rmSync(list, { force: true })
 }
 
 function batches(wheels: LockedWheel[]): LockedWheel[][] {

@@ -21,6 +21,7 @@ import { pyodideVersions } from './manifest.ts'
 import { MOUNTS } from './mounts.ts'
 import { compilePackages, compileTree, lazyCompiler } from './packages.ts'
 import { librariesOf } from './packs-step.ts'
+import { REMOVED_WHEELS } from './removed-modules-step.ts'
 import { limitIosWorkaround, passDoublesIndirectly } from './webkit-workarounds.ts'
 import { collectable } from './collectable-engine.ts'
 import { trimEngine } from './trim-engine.ts'
@@ -40,10 +41,10 @@ export const compilerVersion = (): string =>
   ])
 
 export function wheelsStep(): Step {
-  const wheels = readLock()
+  const wheels = [...readLock(), ...WHEEL_PACKS, ...REMOVED_WHEELS]
   return {
     name: 'Python packages',
-    inputs: [sha256File(LOCK)],
+    inputs: wheels.map(({ sha256 }) => sha256),
     outputs: wheels.map(wheelPath),
     run: (progress) => fetchWheels(wheels, progress),
   }

@@ -1,5 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { unzipSync } from 'fflate'
 import type { RareArchive } from '../../src/process/image.ts'
 import { sha256, writeAtomic } from '../../src/node/system/files.ts'
@@ -16,7 +17,10 @@ import { isDropped, keepsSource, placeOf, withoutReadme } from './trim.ts'
 
 const COMPILED = path.join(CACHE, 'compiled')
 
-/** Starts a compiler only when the first file needs one. */
+/**
+ * Starts a compiler only when the first file needs one. Each step has its own, and compiles in a fixed order, because
+ * the bytes of a .pyc can depend on the strings that earlier files have interned.
+ */
 type LazyCompiler = () => Promise<Compiler>
 
 export function lazyCompiler(): LazyCompiler {
@@ -100,6 +104,8 @@ export async function compilePackages(
       target.set(name, content)
     }
     progress.at(i + 1, wheels.length, bytes)
+    // Lets this process notice that set-up has been stopped.
+    await setImmediate()
   }
   return { site, rare, libs }
 }

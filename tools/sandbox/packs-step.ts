@@ -2,13 +2,14 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { archiveOf } from '../../src/node/packages/archive.ts'
+import { Compiler } from '../../src/node/packages/compiler.ts'
 import { sha256File, writeAtomic } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { WHEEL_PACKS, type WheelPack } from '../../src/contract/packs.ts'
 import { filesOf } from '../../src/lab/packages/wheel.ts'
 import { PACKAGES_ROOT, packFile } from '../../src/process/image.ts'
 import type { Step } from '../steps.ts'
-import { fetchWheels, wheelPath } from './fetch-wheels.ts'
+import { wheelPath } from './fetch-wheels.ts'
 import { OPTIONAL, pyodideVersions } from './manifest.ts'
 
 /** A package's own tests, and libraries that only a C compiler reads. */
@@ -41,12 +42,12 @@ export function packsStep(): Step {
       ...WHEEL_PACKS.map(({ sha256 }) => sha256),
       ...own.map((file) => sha256File(path.join(ROOT, file))),
     ],
-    outputs: [...WHEEL_PACKS.map(wheelPath), ...WHEEL_PACKS.map(archivePath)],
-    async run(progress) {
-      await fetchWheels([...WHEEL_PACKS], progress)
+    outputs: WHEEL_PACKS.map(archivePath),
+    async run() {
+      const compiler = await Compiler.start()
       for (const pack of WHEEL_PACKS) {
         const files = [...filesOf(wheelOf(pack)), ...librariesOf(pack)].filter(([name]) => !UNUSED.test(name))
-        const archive = await archiveOf(new Map(files), `${PACKAGES_ROOT}/${pack.name}`)
+        const archive = await archiveOf(new Map(files), `${PACKAGES_ROOT}/${pack.name}`, compiler)
         writeAtomic(archivePath(pack), archive.length < SMALL ? compressed(unzipSync(archive)) : archive)
       }
     },

@@ -1,14 +1,11 @@
 import { runInNewContext } from 'node:vm'
+import { PYRIGHT } from './npm-archives.ts'
 
 /**
  * Takes apart basedpyright's browser build, for the editor. It contains all of typeshed and would write it into its
  * file system at each start, which takes seconds. Instead, the editor's archive contains the necessary files, and each
  * is read when it is first requested.
  */
-export const PYRIGHT = {
-  name: 'browser-basedpyright@1.39.4',
-  integrity: 'sha512-jckoxJjhKYV8KxB8Zc4UAptPH6F6PxebJr7+BthFPHQrnEH3mOlU1eq6hqH0zXylvlQlhnh/iJ/B9x3JBt5qSQ==',
-}
 export const PYRIGHT_WORKER = 'package/dist/pyright.worker.js'
 
 /**

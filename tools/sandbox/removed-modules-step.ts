@@ -6,7 +6,7 @@ import type { LockedWheel } from '../../src/node/packages/lock-file.ts'
 import { sha256File, writeAtomic } from '../../src/node/system/files.ts'
 import { packFile } from '../../src/process/image.ts'
 import type { Step } from '../steps.ts'
-import { fetchWheels, wheelPath } from './fetch-wheels.ts'
+import { wheelPath } from './fetch-wheels.ts'
 import { OPTIONAL } from './manifest.ts'
 import { compressed } from './packs-step.ts'
 
@@ -42,9 +42,8 @@ export function removedModulesStep(): Step {
   return {
     name: 'Modules of earlier Pythons',
     inputs: [sha256File(import.meta.filename)],
-    outputs: [...REMOVED_WHEELS.map(wheelPath), archive],
-    async run(progress) {
-      await fetchWheels(REMOVED_WHEELS, progress)
+    outputs: [archive],
+    run() {
       const files = REMOVED_WHEELS.flatMap((wheel) => [...filesOf(new Uint8Array(fs.readFileSync(wheelPath(wheel))))])
       writeAtomic(archive, compressed(Object.fromEntries(files.filter(([name]) => !UNUSED.test(name)))))
     },

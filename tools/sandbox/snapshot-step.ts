@@ -2,10 +2,10 @@ import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { DATABASE_FILE, MORE_FILE, optionalPath, SERVICE_FILE } from '../../src/process/image.ts'
-import { hashFolder, megabytes, sha256File } from '../../src/node/system/files.ts'
+import { megabytes } from '../../src/node/system/files.ts'
 import { IMAGE, ROOT } from '../../src/node/system/paths.ts'
 import { hashSources, type Step } from '../steps.ts'
-import { PARTS, SNAPSHOT } from './manifest.ts'
+import { SNAPSHOT, stateOfParts } from './manifest.ts'
 
 const MAKER = path.join(ROOT, 'tools/sandbox/snapshot-program.ts')
 
@@ -16,12 +16,7 @@ export function snapshotStep(): Step {
   )
   return {
     name: 'Memory snapshot',
-    inputs: [
-      process.version,
-      ...hashSources('tools/sandbox/snapshot-step.ts'),
-      ...PARTS.map((part) => sha256File(path.join(IMAGE, part))),
-      hashFolder(path.join(IMAGE, 'libs')),
-    ],
+    inputs: [process.version, ...hashSources('tools/sandbox/snapshot-step.ts'), ...stateOfParts()],
     outputs,
     async run(progress) {
       await runMaker(...outputs)

@@ -5,8 +5,7 @@ import { PYTHON, SOURCES } from './lock-file.ts'
 import { fetchBest, findPip, isUnreachable, lastError, runPip, type Pip } from './pip.ts'
 import { DO_WITHOUT } from '../../lab/packages/alternatives.ts'
 import { fits, type Refusal, type Source, type Wanted } from '../../lab/packages/resolve.ts'
-import { formatPin, type Pin } from '../../lab/packages/lock.ts'
-import type { ProjectLock } from './lock.ts'
+import { formatPin, type Lock, type Pin } from '../../lab/packages/lock.ts'
 import { normalised } from '../../lab/packages/requirement.ts'
 import { filesOfSource } from '../../lab/packages/source-archive.ts'
 import { filesOf } from '../../lab/packages/wheel.ts'
@@ -26,13 +25,13 @@ const VERSIONS = /^ERROR: Could not find a version that satisfies the requiremen
  */
 export class IndexSource implements Source<Stored> {
   readonly #store: PackageStore
-  readonly #lock: ProjectLock
+  readonly #lock: Lock
   readonly #onFetch: (names: string[]) => void
   /** What the index has answered, by name and specifier. */
   readonly #fetched = new Map<string, Stored | Refusal>()
   #pip: Promise<Pip | Error> | null = null
 
-  constructor(store: PackageStore, lock: ProjectLock, onFetch: (names: string[]) => void) {
+  constructor(store: PackageStore, lock: Lock, onFetch: (names: string[]) => void) {
     this.#store = store
     this.#lock = lock
     this.#onFetch = onFetch

@@ -60,6 +60,10 @@ export async function findPip(): Promise<Pip> {
 export const runPip = (pip: Pip, args: string[]): Promise<{ code: number; output: string }> =>
   runToItsEnd(pip, [...pip.args, ...args])
 
+/** Runs a script that imports this pip. Never rejects. */
+export const runWithPip = (pip: Pip, script: string, args: string[]): Promise<{ code: number; output: string }> =>
+  runToItsEnd(pip, [...pip.args.slice(0, -2), script, ...args])
+
 /**
  * Fetches the best file of each package into a folder, without running any of it, and skips those that have none.
  * `options`: those of `pip download`. `wanted`: "name==1.2", and the hash of the file if it has to be a particular one.
@@ -70,7 +74,7 @@ export const fetchBest = (
   options: readonly string[],
   wanted: readonly [requirement: string, sha256: string | null][],
 ): Promise<{ code: number; output: string }> =>
-  runToItsEnd(pip, [...pip.args.slice(0, -2), BEST_FILES, folder, JSON.stringify(options), JSON.stringify(wanted)])
+  runWithPip(pip, BEST_FILES, [folder, JSON.stringify(options), JSON.stringify(wanted)])
 
 function runToItsEnd({ command, env }: Pip, args: string[]): Promise<{ code: number; output: string }> {
   return new Promise((resolve) => {

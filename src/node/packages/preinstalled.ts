@@ -10,26 +10,44 @@ import { IMAGE } from '../sandbox/places.ts'
 
 const METADATA = /\.dist-info\/METADATA$/
 
+interface Contents {
+  packages: readonly { name: string; version: string }[]
+  /** The paths of the archives that have their metadata. */
+  archives: readonly string[]
+}
+
+let coming: Contents | undefined
+
+/** Lets this process describe a sandbox that is still being made, from the wheels that it is made of. */
+export function expectPreinstalled(contents: Contents | undefined): void {
+  coming = contents
+}
+
+async function contentsOfImage(): Promise<Contents> {
+  const { packages } = JSON.parse(await readFile(path.join(IMAGE, 'manifest.json'), 'utf8')) as ImageManifest
+  return { packages, archives: ['site.zip', ...LAZY_ARCHIVES].map((name) => path.join(IMAGE, name)) }
+}
+
 /**
  * Returns the packages that every service has, by name. Their requirements matter if a project asks for one of them
  * with an extra.
  */
 export async function preinstalledPackages(): Promise<ReadonlyMap<string, Distribution>> {
-  const { packages } = JSON.parse(await readFile(path.join(IMAGE, 'manifest.json'), 'utf8')) as ImageManifest
+  const { packages, archives } = coming ?? (await contentsOfImage())
   let described: ReadonlyMap<string, Distribution> | null = null
   const own = packages.map(({ name, version }) => ({
     name,
     version,
     get requires() {
-      return (described ??= describe()).get(name)?.requires ?? []
+      return (described ??= describe(archives)).get(name)?.requires ?? []
     },
   }))
   return new Map([...own, ...STAND_INS].map((one) => [one.name, one]))
 }
 
-function describe(): ReadonlyMap<string, Distribution> {
-  const texts = ['site.zip', ...LAZY_ARCHIVES].flatMap((name) =>
-    Object.values(unzipSync(readFileSync(path.join(IMAGE, name)), { filter: (file) => METADATA.test(file.name) })),
+function describe(archives: readonly string[]): ReadonlyMap<string, Distribution> {
+  const texts = archives.flatMap((archive) =>
+    Object.values(unzipSync(readFileSync(archive), { filter: (file) => METADATA.test(file.name) })),
   )
   return new Map(
     texts.map((text) => readMetadata(strFromU8(text))).map((distribution) => [distribution.name, distribution]),

@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { npm } from '../bootstrap/packages.mjs'
+import { askNpm } from '../bootstrap/packages.mjs'
 import { CACHE } from './paths.ts'
 
 /**
@@ -17,12 +16,17 @@ interface NpmPackage {
   integrity: string
 }
 
-/** Fetches the package, and returns its tar archive. */
-export const fetchNpmArchive = (one: NpmPackage): Buffer => gunzipSync(verified(one, download(one)))
+/** Where a package's archive is kept, under the name that `npm pack` gives it. */
+export const npmArchivePath = ({ name }: NpmPackage): string =>
+  path.join(CACHE, 'npm', `${name.replace(/^@/, '').replaceAll(/[/@]/g, '-')}.tgz`)
 
-/** Fetches the package. Returns a function that reads one of its files, such as "package/LICENSE". */
-export function fetchNpmPackage(one: NpmPackage): (file: string) => Buffer {
-  const tar = fetchNpmArchive(one)
+/** Returns the tar archive of a package that has been fetched. */
+export const readNpmArchive = (one: NpmPackage): Buffer =>
+  gunzipSync(verified(one, fs.readFileSync(npmArchivePath(one))))
+
+/** Returns a function that reads a file of a package that has been fetched, such as "package/LICENSE". */
+export function readNpmPackage(one: NpmPackage): (file: string) => Buffer {
+  const tar = readNpmArchive(one)
   return (file) => {
     const found = fileIn(tar, file)
     if (found === null) throw new Error(`${one.name} has no ${file}.`)
@@ -30,25 +34,28 @@ export function fetchNpmPackage(one: NpmPackage): (file: string) => Buffer {
   }
 }
 
-/** Uses npm, which knows the user's registry and proxy. */
-function download({ name }: NpmPackage): Buffer {
-  const folder = fs.mkdtempSync(path.join(CACHE, 'npm-'))
-  try {
-    const [command, args, options] = npm(['pack', name, '--pack-destination', folder, '--loglevel=error'])
-    const { status, stderr } = spawnSync(command, args, { ...options, encoding: 'utf8', cwd: folder })
-    if (status !== 0)
-      throw new Error(
-        `${name} could not be fetched.\n  ${stderr.trim().split('\n').at(-1)}\nCheck the network; behind a proxy set HTTPS_PROXY or \`npm config set proxy\`. Then run the same command again.`,
-      )
-    // What npm prints differs between its versions, but the folder has only this file.
-    return fs.readFileSync(path.join(folder, fs.readdirSync(folder)[0]!))
-  } finally {
-    fs.rmSync(folder, { recursive: true, force: true })
-  }
+/** Fetches those that are not here yet. Uses npm, which knows the user's registry and proxy. */
+export async function fetchNpmPackages(packages: readonly NpmPackage[]): Promise<void> {
+  const missing = packages.filter((one) => !isHere(one))
+  if (missing.length === 0) return
+  const names = missing.map(({ name }) => name)
+  const folder = path.join(CACHE, 'npm')
+  fs.mkdirSync(folder, { recursive: true })
+  const { code, errors } = await askNpm(['pack', ...names, '--loglevel=error'], folder)
+  if (code !== 0)
+    throw new Error(
+      `npm could not fetch ${names.join(', ')}.\n${errors.trim()}\nCheck the network; behind a proxy set HTTPS_PROXY or \`npm config set proxy\`. Then run the same command again.`,
+    )
+  for (const one of missing) verified(one, fs.readFileSync(npmArchivePath(one)))
 }
 
+const integrityOf = (bytes: Buffer): string => `sha512-${createHash('sha512').update(bytes).digest('base64')}`
+
+const isHere = (one: NpmPackage): boolean =>
+  fs.existsSync(npmArchivePath(one)) && integrityOf(fs.readFileSync(npmArchivePath(one))) === one.integrity
+
 function verified({ name, integrity }: NpmPackage, bytes: Buffer): Buffer {
-  const found = `sha512-${createHash('sha512').update(bytes).digest('base64')}`
+  const found = integrityOf(bytes)
   if (found !== integrity)
     throw new Error(`${name} is not the package that this project was written with: ${found} instead of ${integrity}.`)
   return bytes

@@ -1,0 +1,37 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { hashFolder, megabytes, sha256File } from '../../src/node/system/files.ts'
+import { DIST, EDITOR, IMAGE, ROOT } from '../../src/node/system/paths.ts'
+import { encodeXz, quickXz } from '../../src/publish/site/xz.ts'
+import { HOST } from '../host/step.ts'
+import { stateOf, type Step } from '../steps.ts'
+
+const PACKINGS = {
+  local: { variants: ['gz'], xzOf: quickXz },
+  host: { variants: ['gz', 'br'], xzOf: encodeXz },
+} as const
+
+/** Completes dist/ with the sandbox, the editor's files and the host. For hosts, it is as small as it can be. */
+export const packingStep = (target: 'local' | 'host'): Step => ({
+  name: 'Packing',
+  inputs: [
+    target,
+    stateOf(DIST, 'index.html'),
+    stateOf(EDITOR, 'pyright.js'),
+    ...[IMAGE, EDITOR].map((folder) => sha256File(path.join(folder, 'manifest.json'))),
+    sha256File(path.join(HOST, 'files.json')),
+    hashFolder(path.join(ROOT, 'src/publish/site')),
+    sha256File(import.meta.filename),
+  ],
+  outputs: ['sandbox/manifest.json', 'editor/manifest.json', 'host/files.json'].map((name) => path.join(DIST, name)),
+  async run(progress) {
+    // Imported here because they are slow to load, and most builds have nothing to do.
+    const { finishSite, sizeOfFolder } = await import('../../src/publish/site/finish-site.ts')
+    const { isPackedOfEditor } = await import('../../src/publish/site/pack-editor.ts')
+    for (const name of ['host', 'editor']) fs.rmSync(path.join(DIST, name), { recursive: true, force: true })
+    fs.cpSync(HOST, path.join(DIST, 'host'), { recursive: true })
+    fs.cpSync(EDITOR, path.join(DIST, 'editor'), { recursive: true, filter: (file) => !isPackedOfEditor(file) })
+    await finishSite(DIST, { image: IMAGE, editor: EDITOR, target, ...PACKINGS[target] }, progress)
+    progress.note(`${megabytes(sizeOfFolder(DIST))} in dist`)
+  },
+})
