@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
-import { hashFolder, replaceFolder, sha256File } from '../src/node/system/files.ts'
+import { replaceFolder, sha256File } from '../src/node/system/files.ts'
 import { CACHE, ROOT } from '../src/node/system/paths.ts'
-import type { Step } from './steps.ts'
 import { sourceOf } from './vite/module-ids.ts'
+import { hashSources, type Step } from './steps.ts'
 
 const COMMAND = path.join(CACHE, 'command')
 /** Packages that only some commands need. */
@@ -28,12 +28,7 @@ const MAKERS = [
 export function commandStep(): Step {
   return {
     name: 'Command',
-    inputs: [
-      process.version,
-      hashFolder(path.join(ROOT, 'src')),
-      hashFolder(path.join(ROOT, 'tools')),
-      sha256File(path.join(ROOT, 'package-lock.json')),
-    ],
+    inputs: [process.version, ...hashSources('tools/command.ts'), sha256File(path.join(ROOT, 'package-lock.json'))],
     outputs: ['main.js', 'child.js', 'sources.json'].map((name) => path.join(COMMAND, name)),
     async run() {
       // Imported here because Vite is slow to load, and most set-ups have nothing to do.
