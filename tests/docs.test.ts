@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { specPages } from '../tools/reference/spec.ts'
 import { anchorOf } from '../src/lib/manual.ts'
+import { COMMANDS } from './cli/installed/readme-commands.ts'
 
 // @reads README.md SECURITY.md CONTRIBUTING.md
 
@@ -96,4 +97,9 @@ describe('the docs', () => {
   it.each(pages)('%s links only to what exists', (page) => {
     expect(brokenLinks(page)).toEqual([])
   })
+})
+
+it("the README's commands for instructors are those that the package's tests type", () => {
+  const block = /## For instructors\n[^]*?```sh\n([^]*?)\n```/.exec(read('README.md'))![1]!
+  expect(block.split('\n').map((line) => line.replace(/\s+#.*/, ''))).toEqual(COMMANDS)
 })

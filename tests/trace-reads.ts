@@ -7,8 +7,9 @@ import { ROOT } from '../src/node/system/paths.ts'
 /**
  * Notes which lessons, pages of the manual and fixtures this process opens, so that the runner can tell if a job's
  * inputs lack one. Each line of the file that TEST_READS names has the test file (TEST_FILE), a tab, and the path.
+ * Reading any course opens all archives of editions, but uses only those of its own lessons.
  */
-const WATCHED = /^(?:lessons\/[^/]+\/[^/]+\/|(?:docs|tests|deploy|\.ci|\.github)\/|[^/]+\.md$)/
+const WATCHED = /^(?:lessons\/[^/]+\/[^/]+\/(?!editions\.jsonl)|(?:docs|tests|deploy|\.ci|\.github)\/|[^/]+\.md$)/
 const INSTALLED = Symbol.for('faultline.trace-reads')
 const log = process.env['TEST_READS']
 const noted = new Set<string>()

@@ -88,7 +88,7 @@ jobs:
       - run: npx faultline doctor sandbox-templates/fastapi-pair
       - run: npx faultline new course "$RUNNER_TEMP/my course" "REST APIs"
       - run: npx faultline check "$RUNNER_TEMP/my course"
-      - run: npx playwright test tests/browser/walk-01-rest-apis.spec.ts -g 01-first-endpoint
+      - run: npx playwright test tests/browser/walk.spec.ts -g 01-first-endpoint
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -11,6 +11,9 @@ import { DIST, ROOT } from '../../src/node/system/paths.ts'
 import { IS_BRIEF } from '../brief.ts'
 import type { Ended } from '../cli/faultline.ts'
 
+// A short form opens only the lessons that it names, and writes no figures.
+// @ignores lessons/ docs/
+
 /** A benchmark's first run also fetches or builds its peer. */
 const HANGS_MS = 600_000
 

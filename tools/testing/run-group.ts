@@ -83,7 +83,9 @@ function runScript(args: string[], env: Record<string, string>, log: string, sto
   fs.closeSync(output)
   // On SIGINT, the runners end the processes that they have started. On SIGTERM, they leave them running.
   const end = (): void => {
-    child.kill('SIGINT')
+    // Windows has no signals, and would end only the runner itself.
+    if (process.platform === 'win32') spawn('taskkill', ['/pid', String(child.pid), '/T', '/F'], { stdio: 'ignore' })
+    else child.kill('SIGINT')
     setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref()
   }
   stop.addEventListener('abort', end)

@@ -151,5 +151,6 @@ export function askNpm(args, cwd) {
 export function npm(args) {
   const cli = process.env['npm_execpath']
   if (cli && /\.c?js$/.test(cli)) return [process.execPath, [cli, ...args], {}]
-  return process.platform === 'win32' ? ['npm.cmd', args, { shell: true }] : ['npm', args, {}]
+  if (process.platform !== 'win32') return ['npm', args, {}]
+  return [`npm.cmd ${args.map((arg) => `"${arg}"`).join(' ')}`, [], { shell: true }]
 }

@@ -13,10 +13,12 @@ import { ROOT } from '../../../src/node/system/paths.ts'
 import { faultlineVersion } from '../../../src/node/versions.ts'
 import { code, openFile, openLesson, replaceFile } from '../../browser/page.ts'
 import { join, newDevice, ownerLinkOf } from '../../browser/school-fixture.ts'
+import { COMMANDS } from './readme-commands.ts'
 import { shellWith } from './user.ts'
 
-const README = fs.readFileSync(path.join(ROOT, 'README.md'), 'utf8')
-const COMMANDS = /## For instructors\n[^]*?```sh\n([^]*?)\n```/.exec(README)![1]!.split('\n')
+// Each lesson has jobs of its own, and a release installs the package that it makes.
+// @ignores lessons/ docs/
+
 const STEPS = ['npm install', 'faultline new', 'faultline build', 'faultline grade', 'faultline serve'] as const
 const commandFor = (step: (typeof STEPS)[number]): string => COMMANDS.find((line) => line.includes(step))!
 

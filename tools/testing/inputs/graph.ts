@@ -11,7 +11,7 @@ export type Distances = Map<Place, number>
 
 /** These bundle the page with plugins and virtual modules, so their imports tell only a part of what goes into it. */
 const BUILDERS = { real: 'tools/build.ts', fixture: 'tools/fixture-site.ts' }
-const PAGE = ['src/page/', 'index.html', 'vite.config.ts', 'public/', 'tools/notices/', 'tools/host/']
+const PAGE = ['src/page/', 'index.html', 'vite.config.ts', 'public/', 'tools/notices/']
 /** The fixture site has copies of some lessons. */
 const FIXTURE = 'tests/browser/fixture-site/'
 const READS_LESSONS = /\bROOT, 'lessons|['`]lessons\/(?:\d|\$)/

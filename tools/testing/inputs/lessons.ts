@@ -36,7 +36,9 @@ export class Lessons {
   constructor(project: ProjectFiles) {
     this.#project = project
     this.ids = project.in('lessons/').flatMap((file) => /^lessons\/([^/]+\/[^/]+)\/lesson\.md$/.exec(file)?.[1] ?? [])
-    this.outline = project.in('lessons/').filter((file) => /^lessons\/(course|[^/]+\/module)\.yaml$/.test(file))
+    this.outline = project
+      .in('lessons/')
+      .filter((file) => /^lessons\/((course|[^/]+\/module)\.yaml|[^/]+\.json)$/.test(file))
   }
 
   /** The lessons whose folder names occur in a script, and those of any part that it names as a whole. */
@@ -51,7 +53,9 @@ export class Lessons {
   serversOf(id: string): Set<Place> {
     if (!this.#servers.has(id)) {
       const files = this.foldersOf(id).flatMap((folder) => this.#project.in(folder))
-      const text = files.flatMap((file) => (/\.(md|onnx|png)$/.test(file) ? [] : this.#project.read(file))).join('\n')
+      const text = files
+        .flatMap((file) => (/\.(md|onnx|png|jsonl)$/.test(file) ? [] : this.#project.read(file)))
+        .join('\n')
       this.#servers.set(id, new Set(Object.keys(SERVERS).filter((folder) => SERVERS[folder]!.test(text))))
     }
     return this.#servers.get(id)!
