@@ -44,7 +44,7 @@ export const bench: Bench<{ settleMs: number; spareMs: number }> = {
         return now() - begun
       }
       const found = await byTurns(plan, async () => (await ourEdits(page, 1))[0]!, service && (() => peer(service.url)))
-      return { ...found, extra: python ? { python: python.version } : {} }
+      return { ...found, extra: python && { python: python.version } }
     } finally {
       await service?.stop()
       await bed.close()

@@ -28,7 +28,7 @@ export const bench: Bench = {
     const python = plan.withPeer ? await benchPython() : undefined
     const peer = python && (await startAnew(python))
     const found = await byTurns(plan, await putBack(await direct()), peer)
-    return { ...found, extra: python ? { python: python.version } : {} }
+    return { ...found, extra: python && { python: python.version } }
   },
 }
 

@@ -34,7 +34,7 @@ export const bench: Bench<{ requests: number; settleMs: number; spareMs: number 
         () => ourHops(page, plan.requests),
         peer && (() => peer.hopsPerSecond(plan.requests)),
       )
-      return { ...found, extra: python ? { python: python.version } : {} }
+      return { ...found, extra: python && { python: python.version } }
     } finally {
       await peer?.stop()
       await bed.close()

@@ -67,7 +67,7 @@ export const bench: Bench<{ requests: number }> = {
         () => ours(runtime, plan.requests),
         url === undefined ? undefined : () => theirs(url),
       )
-      return { ...found, extra: python ? { python: python.version } : {} }
+      return { ...found, extra: python && { python: python.version } }
     } finally {
       agent.destroy()
       await peer?.stop()

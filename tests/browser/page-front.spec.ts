@@ -3,6 +3,8 @@ import { ROOT } from '../../src/node/system/paths.ts'
 import { PHONE } from './page.ts'
 import { expect, test } from './test.ts'
 
+// @reads lessons/
+
 /** The first page and the progress page, on a laptop. */
 test.use({ viewport: { width: 1280, height: 720 } })
 

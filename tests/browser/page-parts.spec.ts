@@ -1,5 +1,7 @@
 import { expect, test } from './test.ts'
 
+// @reads lessons/
+
 test('[U23] a part says what it is about, and its review lists what it has taught and leads to the daily review', async ({
   page,
 }) => {

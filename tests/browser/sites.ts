@@ -5,7 +5,7 @@
 const specs = (...names: string[]): string[] => names.map((name) => `tests/browser/${name}.spec.ts`)
 
 /** These open dist/. */
-export const REAL_SITE = specs(
+const REAL_SITE = specs(
   // The quick tests, which so need no second build.
   ...['journey', 'page-first', 'page-run', 'page-edit'],
   // The lessons themselves, and what was stored with their earlier editions.
@@ -15,17 +15,11 @@ export const REAL_SITE = specs(
 )
 
 /** These make their own site, or need none. A lesson that they name is the real one. */
-export const NO_SITE = specs(
+const NO_SITE = specs(
   ...['school*', 'chosen-site', 'course-site', 'learning-platform', 'static-hosts', 'verifier-page'],
   ...['panel-cost', 'panel-database', 'panel-logs', 'panel-metrics', 'panel-models', 'panel-requests', 'panels-alone'],
   ...['preview-frame', 'host-docs', 'swarm', 'axe', 'walk-eyes'],
 )
-
-/** Their assertions depend on every lesson. */
-export const WHOLE_COURSE = specs('page-first', 'page-front', 'page-parts', 'whole-site', 'verifier-page')
-
-/** Their assertions depend on docs/. They put it into the fixture site, so an edit to the manual needs no build. */
-export const REAL_MANUAL = specs('real-manual')
 
 export type Site = 'real' | 'fixture'
 

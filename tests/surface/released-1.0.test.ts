@@ -42,7 +42,7 @@ describe('a school from the backup of release 1.0.0', () => {
     await test.json(people.one, 'PUT', `${inClass}/submissions/${submission}`, { lesson, files })
     const grader = new Grader()
     onTestFinished(() => grader.dispose())
-    const attempt = { seconds: 300, ended: new AbortController().signal, isLast: false }
+    const attempt = { jobs: 1, seconds: 300, ended: new AbortController().signal, isLast: false }
     await gradeSubmission(test.school, { submission }, grader, attempt)
     expect(await test.json<LessonStanding[]>(people.one, 'GET', `${inClass}/standings`)).toContainEqual(
       expect.objectContaining({ lesson, points: 5, pointsMax: 5, attempts: 2, best: submission }),

@@ -6,6 +6,7 @@ import { ROOT } from '../../src/node/system/paths.ts'
 import { totalSeconds } from '../../tools/testing/durations.ts'
 import { Inputs } from '../../tools/testing/inputs/inputs.ts'
 import { allJobs, named, type Job } from '../../tools/testing/jobs.ts'
+import { buildsFor } from '../../tools/testing/prepare.ts'
 import { tempFolder } from './temp.ts'
 
 // @reads src/ tools/ tests/
@@ -32,6 +33,7 @@ it('the jobs that run labs depend on the engine, the Python in it, and the lock'
 it('an edit to a page of the manual builds and runs no lab', () => {
   const affected = affectedBy('docs/learning/DEBUGGING.md')
   expect(affected.map(({ name }) => name)).toContain('docs')
+  expect(buildsFor(affected, inputs).filter((script) => script.includes('build'))).toEqual([])
   expect(totalSeconds(affected)).toBeLessThanOrEqual(60)
 })
 

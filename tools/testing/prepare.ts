@@ -11,12 +11,16 @@ const opens = ({ runner, file }: Job, site: string): boolean => runner === 'brow
 /** Returns the scripts that make what these jobs use, with their arguments. */
 export function buildsFor(jobs: Job[], inputs: Inputs): string[] {
   const tests = jobs.filter(({ runner }) => runner !== 'tools')
+  // A command builds the page that it needs, but within the time limit of its test. No quick test needs one.
+  const runs = (job: Job, file: string): boolean => !job.isQuick && inputs.runs(job, file)
   const builds: Record<string, (job: Job) => boolean> = {
     'tools/setup.ts': () => true,
-    'tools/build.ts --local': (job) => opens(job, 'real') || inputs.mentions(job, /\b(UNPACKED_)?DIST\b/),
+    'tools/build.ts --local': (job) =>
+      opens(job, 'real') ||
+      inputs.mentions(job, /\b(UNPACKED_)?DIST\b/) ||
+      (job.runner === 'node' && runs(job, 'src/cli/commands/open.ts')),
     'tools/fixture-site.ts': (job) => opens(job, 'fixture'),
-    // A command that needs it would build it by itself, but within the time limit of its test.
-    'tools/build.ts --any-course': (job) => !job.isQuick && inputs.uses(job, 'src/publish/site/built-page.ts'),
+    'tools/build.ts --any-course': (job) => runs(job, 'src/publish/site/built-page.ts'),
   }
   return Object.keys(builds).filter((script) => tests.some(builds[script]!))
 }

@@ -21,6 +21,8 @@ const COMMAND_BUNDLER = 'tools/command.ts'
 const BUNDLING = [COMMAND_BUNDLER, 'tools/bundle-programs.ts', 'tools/package/bundle.ts', 'src/cli/bundled/']
 /** It lists other specs. What it says about a job is part of that job's digest. */
 const SITES = 'tests/browser/sites.ts'
+/** It names both sites, of which a job uses one. */
+const SITE_SERVERS = 'tests/browser/site-servers.ts'
 /** A job that reaches this module starts interpreters, and so uses what the set-up makes. */
 const IMAGE = 'src/process/image.ts'
 /** The modules that read the course's outline and its glossary. */
@@ -71,6 +73,7 @@ export class Graph {
 
     follow([job.file], 0)
     if (job.runner === 'browser') follow([BUILDERS[site ?? 'real'], 'playwright.config.ts'], 1)
+    if (site === 'fixture') reach([FIXTURE], 2)
     if (found.has(COMMAND)) reach(BUNDLING, FAR)
     if (found.has(IMAGE)) follow(this.#project.in('tools/sandbox/'), FAR)
     // A test of one lesson may list them all.

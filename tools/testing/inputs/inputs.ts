@@ -67,6 +67,11 @@ export class Inputs {
     return this.distance(job, [file]) < Infinity
   }
 
+  /** Whether a job may run a script, rather than read it among others. */
+  runs(job: Job, script: string): boolean {
+    return this.#of(job).has(script)
+  }
+
   /** Whether it is a surprise that a job opens this file. */
   overlooks(job: Job, file: string): boolean {
     if (!this.#project.has(file) || this.uses(job, file)) return false
