@@ -109,7 +109,7 @@ export class Graph {
   #testScriptsOf(test: string): string[] {
     const next = (file: string): string[] =>
       this.#referencesOf(file).scripts.filter(
-        (one) => isTestSide(one) && this.#isFollowed(one) && !isBuilder(one) && one !== SITES,
+        (one) => isTestSide(one) && this.#isFollowed(one) && !isBuilder(one) && ![SITES, SITE_SERVERS].includes(one),
       )
     return [...reachable([test], next)]
   }
