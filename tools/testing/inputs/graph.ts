@@ -73,6 +73,7 @@ export class Graph {
 
     follow([job.file], 0)
     if (job.runner === 'browser') follow([BUILDERS[site ?? 'real'], 'playwright.config.ts'], 1)
+    if (lesson) reach([...this.#lessons.serversOf(lesson)], 2)
     if (site === 'fixture') reach([FIXTURE], 2)
     if (found.has(COMMAND)) reach(BUNDLING, FAR)
     if (found.has(IMAGE)) follow(this.#project.in('tools/sandbox/'), FAR)
