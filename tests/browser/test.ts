@@ -10,8 +10,8 @@ export interface Slowness {
 }
 
 /**
- * Playwright's `test`, on the site that sites.ts gives the spec, and without the editor's help for Python. It can also imitate a slow machine, where keys that are
- * pressed before the page can handle them are lost.
+ * Playwright's `test`, on the site that sites.ts gives the spec, and without the editor's help for Python. It can
+ * also imitate a slow machine, where keys that are pressed before the page can handle them are lost.
  */
 export const test = base.extend<Slowness, { siteServers: SiteServers }>({
   browser: [
