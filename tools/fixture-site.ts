@@ -64,7 +64,7 @@ const standInManual = (): Plugin => ({
 async function bundlePage(outDir: string): Promise<void> {
   process.env['NODE_ENV'] = 'production'
   const [{ build }, { default: configOf }] = await Promise.all([import('vite'), import('../vite.config.ts')])
-  const config = configOf({ command: 'build', mode: 'production' })
+  const config = configOf({ command: 'build', mode: 'quick' })
   const plugins = config.plugins!.flat() as Plugin[]
   for (const own of [lessons(FIXTURE_COURSE), lessonPackages(FIXTURE_COURSE), standInManual()]) {
     const at = plugins.findIndex(({ name }) => name === own.name)
@@ -73,6 +73,7 @@ async function bundlePage(outDir: string): Promise<void> {
   }
   await build({
     ...config,
+    mode: 'quick',
     configFile: false,
     root: ROOT,
     logLevel: 'warn',
