@@ -25,7 +25,7 @@ async function bench(signal: AbortSignal, ...args: string[]): Promise<Ended> {
   return { code: child.exitCode, stdout, stderr }
 }
 
-/** The batches are those of tools/testing/suites.ts. */
+/** The batches are those of tools/testing/jobs.ts. */
 const BATCHED = Object.keys(CASES).map((name, i) => [name, (i % 4) + 1] as const)
 
 it.for(BATCHED)('%s (batch-%i)', { timeout: HANGS_MS }, async ([name], context) => {

@@ -31,6 +31,8 @@ export const SAMPLES = [
   'browser/journey',
   // The rules for the whole tree, and the cheaper pins of the public surface.
   ...['docs', 'layering', 'wording', 'surface/schemas', 'surface/school-routes', 'surface/json-output', 'surface/lab'],
+  // That lessons are archived, and that nothing relies on Linux's paths or line endings.
+  ...['grading/editions/built-in', 'tools/windows-bundle', 'tools/windows-checkout'],
   // Each layer that is slow to test, for real.
   ...['process/service', 'checks/grade/lab', 'runtime/live-run', 'cli/daily', 'grading/lateness', 'school/step-times'],
   ...['lessons/sample', 'parity/sample', 'conformance/sample', 'parsers/quick', 'shell/limits'],
