@@ -11,6 +11,8 @@ import { released, releasedJson } from './released/files.ts'
 import { fixedIn } from './released/lesson-digests.ts'
 import { restoring, useReleasedSchool } from './released/school.ts'
 
+// @reads lessons/
+
 function courseWith(files: Record<string, string>): string {
   const { dir, remove } = folder(files)
   onTestFinished(remove)
