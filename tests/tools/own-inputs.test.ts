@@ -30,10 +30,15 @@ it('the jobs that run labs depend on the engine, the Python in it, and the lock'
     expect(uses('conformance/promql', file), file).toBe(false)
 })
 
-it('an edit to a page of the manual builds and runs no lab', () => {
+it('an edit to a page of the manual takes a minute, and does not build the course', () => {
   const affected = affectedBy('docs/learning/DEBUGGING.md')
   expect(affected.map(({ name }) => name)).toContain('docs')
-  expect(buildsFor(affected, inputs).filter((script) => script.includes('build'))).toEqual([])
+  // The package contains the manual and a page without lessons, and a test follows its links.
+  expect(buildsFor(affected, inputs)).toEqual([
+    'tools/setup.ts',
+    'tools/fixture-site.ts',
+    'tools/build.ts --any-course',
+  ])
   expect(totalSeconds(affected)).toBeLessThanOrEqual(60)
 })
 
