@@ -94,12 +94,19 @@ it('test files share a process unless they, or something that they import, leave
     'tests/layout.test.ts': importing('../src/page/ui/layout.ts'),
     'src/page/ui/layout.ts': "const SIDES = new Set(['left'])\nfunction place() {\n  let x = 0\n}\n",
     'tests/toast.test.ts': importing('../src/page/ui/toast.ts'),
+    'tests/fetching-lab.test.ts': "import './lab.test.ts'\nawait findPip()",
     'src/page/ui/toast.ts': 'const timers = new Map<number, number>()\n',
   }
   const tests = Object.keys(files).filter((file) => file.endsWith('.test.ts'))
   expect(byIsolation(tests, (file) => files[file] ?? '')).toEqual({
     shared: ['tests/plain.test.ts', 'tests/layout.test.ts'],
     sandbox: ['tests/lab.test.ts'],
-    isolated: ['tests/mocks.test.ts', 'tests/clocks.test.ts', 'tests/mocked-lab.test.ts', 'tests/toast.test.ts'],
+    isolated: [
+      'tests/mocks.test.ts',
+      'tests/clocks.test.ts',
+      'tests/mocked-lab.test.ts',
+      'tests/toast.test.ts',
+      'tests/fetching-lab.test.ts',
+    ],
   })
 })

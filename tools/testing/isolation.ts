@@ -11,7 +11,7 @@ const HAS_STATE = /^(?:export )?(?:let |const \w+ = (?:create(?!Context)|new (?:
 const CHANGES_PROCESS =
   /\bvi\.(?!(?:fn|setConfig|waitFor)\b)|\bglobalThis\b|\bprocess\.(env\S* \S*= |chdir)|delete process\.|configureGlobal|setFlagsFromString|@vitest-environment/
 /** Fetching packages starts pip, which a process can no longer do once it has the virtual platform. */
-const FETCHES_PACKAGES = /\bpackagesIn: /
+const FETCHES_PACKAGES = /\bpackagesIn: |\bfindPip\(/
 
 /**
  * `shared` files leave no state behind, so they run in one process. `sandbox` files install the virtual platform, and
