@@ -5,6 +5,7 @@ import { parse } from 'yaml'
 import { specPages } from '../tools/reference/spec.ts'
 import { anchorOf } from '../src/lib/manual.ts'
 import { COMMANDS } from './cli/installed/readme-commands.ts'
+import { SERVE } from './cli/installed/serve-command.ts'
 
 // @reads README.md SECURITY.md CONTRIBUTING.md
 
@@ -101,5 +102,5 @@ describe('the docs', () => {
 
 it("the README's commands for instructors are those that the package's tests type", () => {
   const block = /## For instructors\n[^]*?```sh\n([^]*?)\n```/.exec(read('README.md'))![1]!
-  expect(block.split('\n').map((line) => line.replace(/\s+#.*/, ''))).toEqual(COMMANDS)
+  expect(block.split('\n').map((line) => line.replace(/\s+#.*/, ''))).toEqual([...COMMANDS, SERVE])
 })

@@ -1,3 +1,4 @@
+import { CASES } from '../../bench/cases.ts'
 import { LESSONS } from './course.ts'
 import { savedSeconds } from './durations.ts'
 import type { Place } from './inputs/project-files.ts'
@@ -16,6 +17,8 @@ export interface Job {
   batch?: { own: string; all: string[] }
   /** The only lesson that it tests. */
   lesson?: string
+  /** The only benchmark that it runs. */
+  benchmark?: string
   /** It leaves out its costliest part (tests/brief.ts) until this folder changes, or until a release. */
   defersUntil?: Place
   /** For a tool: the files that it reads. */
@@ -53,9 +56,9 @@ const TOOLS: [name: string, script: string, reads: RegExp][] = [
   ['lint/format', 'tools/format.ts --check', either(SCRIPTS, PYTHON, /\.css$|^\.oxfmtrc/)],
 ]
 
-const NUMBERED = ['batch-1', 'batch-2', 'batch-3', 'batch-4']
+const EXAM_BATCHES = ['all-tasks', 'batch-1', 'batch-2', 'batch-3', 'batch-4']
 
-type Batch = Pick<Job, 'lesson' | 'defersUntil'> & { own: string }
+type Batch = Pick<Job, 'lesson' | 'benchmark' | 'defersUntil'> & { own: string }
 const eachLesson = (defers: boolean): Batch[] =>
   LESSONS.map((id) => ({ own: id, lesson: id, ...(defers && { defersUntil: `lessons/${id}/` }) }))
 
@@ -64,9 +67,9 @@ export const BATCHES: Record<string, Batch[]> = {
   'lessons/check': eachLesson(true),
   'lessons/recordings': eachLesson(false),
   'lessons/exercises': eachLesson(false),
-  'lessons/exam-tasks': ['all-tasks', ...NUMBERED].map((own) => ({ own, lesson: '08-capstone/04-exam' })),
+  'lessons/exam-tasks': EXAM_BATCHES.map((own) => ({ own, lesson: '08-capstone/04-exam' })),
   'browser/walk': eachLesson(true),
-  'bench/short': NUMBERED.map((own) => ({ own, defersUntil: 'bench/' })),
+  'bench/short': Object.keys(CASES).map((own) => ({ own, benchmark: own, defersUntil: 'bench/' })),
 }
 
 const nameOf = (file: string): string => file.replace(/^tests\/|\.(test|spec)\.tsx?$/g, '')

@@ -5,44 +5,24 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { listFiles } from '../../../src/node/system/files.ts'
-import { buildPageForAnyCourse } from '../../../tools/build.ts'
-import { pack } from '../../../tools/host/pack.ts'
 import { commitPackage } from '../../../tools/package/branch.ts'
 import { makePackage } from '../../../tools/package/make.ts'
-import { SchoolProcess } from '../../../tools/school/process.ts'
 import { wheel } from '../wheels.ts'
+import { bareMachine, packageFile } from './package-file.ts'
 import { followReadme, installAsInReadme } from './readme.ts'
 import { commitAll, install, shellWith, teachCourse } from './user.ts'
 
 const temp = mkdtempSync(path.join(tmpdir(), 'faultline-install-'))
 afterAll(() => rmSync(temp, { recursive: true, force: true }))
 
-/** Simulates a machine with only Node and npm: no network, no caches, and nothing of this project on the path. */
-const env: NodeJS.ProcessEnv = {
-  PATH: [path.dirname(process.execPath), process.env['PATH']].join(path.delimiter),
-  HOME: temp,
-  XDG_CACHE_HOME: path.join(temp, 'cache'),
-  NO_COLOR: '1',
-  npm_config_offline: 'true',
-  npm_config_cache: path.join(temp, 'npm'),
-  npm_config_fund: 'false',
-  npm_config_audit: 'false',
-}
-
+const env = bareMachine(temp)
 const run = shellWith(env)
-
-/** The real package's archives, at levels that take seconds instead of minutes. */
-async function packQuickly(): Promise<string> {
-  const parts = { page: await buildPageForAnyCourse(), compression: { xz: 0, zstd: 1 } }
-  return pack(await makePackage(path.join(temp, 'whole'), parts), temp)
-}
 
 describe('the package file', () => {
   const folder = path.join(temp, 'from-package')
 
   beforeAll(async () => {
-    // `npm run release` names the file that it is about to release.
-    installAsInReadme(env, folder, process.env['TEST_PACKAGE'] ?? (await packQuickly()))
+    installAsInReadme(env, folder, await packageFile(temp))
   }, 600_000)
 
   it('[G27] unpacks nothing for its help', () => {
@@ -67,26 +47,6 @@ describe('the package file', () => {
     })
     expect(faultline('.', 'new', 'course', 'chosen', 'Chosen', '--from', 'faultline/resilience').status).toBe(0)
     expect(faultline('chosen', 'build', '--no-solutions').stdout).toContain('Chosen, 9 lessons')
-  })
-
-  it('[SC50] runs a school', { timeout: 240_000 }, async () => {
-    const made = run(folder, 'npx', 'faultline', 'new', 'course', 'taught', 'Taught')
-    expect(made.status).toBe(0)
-    const main = path.join(folder, 'node_modules/faultline/dist/main.js')
-    const school = new SchoolProcess(main, ['serve', 'taught', '--data', 'school', '--port', '0'], folder, env)
-    try {
-      const origin = await school.origin()
-      expect((await fetch(`${origin}/healthz`)).status).toBe(200)
-      expect((await fetch(`${origin}/api/account`)).status).toBe(401)
-      expect(await (await fetch(origin)).text()).toContain('faultline-school')
-    } finally {
-      expect(await school.stop()).toBe(0)
-    }
-    expect(school.output).not.toMatch(/warning/i)
-    expect(run(folder, 'npx', 'faultline', 'backup', 'saved', '--data', 'school')).toMatchObject({
-      status: 0,
-      stderr: '',
-    })
   })
 
   it('[G27] runs a lab for a user who has no cache folder', { timeout: 120_000 }, () => {

@@ -2,7 +2,7 @@ import { isScript, reachable } from '../../../src/node/system/imports.ts'
 import { siteOf } from '../../../tests/browser/sites.ts'
 import type { Job } from '../jobs.ts'
 import { Lessons, serverOf } from './lessons.ts'
-import { wordForPart, wordsFor, wordsIn } from './on-demand.ts'
+import { BENCHMARKS, isOtherBenchmark, wordForPart, wordsFor, wordsIn } from './on-demand.ts'
 import { contains, type Place, type ProjectFiles } from './project-files.ts'
 import { isTestSide, referencesOf, type References } from './references.ts'
 
@@ -67,7 +67,7 @@ export class Graph {
       for (let level = scripts; level.length > 0; distance++) {
         const fresh = [...new Set(level)].filter((file) => !found.has(file))
         reach(fresh, distance)
-        level = fresh.flatMap((file) => this.#scriptsOf(file, words, lesson))
+        level = fresh.flatMap((file) => this.#scriptsOf(file, words, job))
       }
     }
 
@@ -79,7 +79,7 @@ export class Graph {
     if (found.has(IMAGE)) follow(this.#project.in('tools/sandbox/'), FAR)
     // A test of one lesson may list them all.
     const ignored = [...this.ignoredBy(job), ...(lesson ? ['lessons/', FIXTURE] : [])]
-    for (const file of this.#testScriptsOf(job.file)) {
+    for (const file of this.#testScriptsOf(job)) {
       const { data, declared } = this.#referencesOf(file)
       const derived = data.filter((place) => !ignored.some((one) => contains(one, place)))
       reach([...declared, ...derived], (found.get(file) ?? FAR) + 1)
@@ -98,30 +98,37 @@ export class Graph {
 
   /** The text of a job's tests and their helpers. */
   testCodeOf(job: Job): string {
-    return this.#testScriptsOf(job.file)
+    return this.#testScriptsOf(job)
+      .filter((file) => file !== BENCHMARKS)
       .map((file) => this.#referencesOf(file).code)
       .join('\n')
   }
 
   ignoredBy(job: Job): Place[] {
-    return this.#testScriptsOf(job.file).flatMap((file) => this.#referencesOf(file).ignored)
+    return this.#testScriptsOf(job).flatMap((file) => this.#referencesOf(file).ignored)
   }
 
-  #testScriptsOf(test: string): string[] {
+  #testScriptsOf(job: Job): string[] {
     const next = (file: string): string[] =>
-      this.#referencesOf(file).scripts.filter(
+      this.#loadedBy(file, job).filter(
         (one) => isTestSide(one) && this.#isFollowed(one) && !isBuilder(one) && ![SITES, SITE_SERVERS].includes(one),
       )
-    return [...reachable([test], next)]
+    return [...reachable([job.file], next)]
   }
 
-  /** `words`: what the job's tests ask for. `lesson`: the only lesson whose lab they run. */
-  #scriptsOf(file: string, words: Set<string>, lesson: string | undefined): string[] {
+  #loadedBy(file: string, { benchmark }: Job): string[] {
+    const { scripts, code } = this.#referencesOf(file)
+    return benchmark ? scripts.filter((target) => !isOtherBenchmark(target, file, code, benchmark)) : scripts
+  }
+
+  /** `words`: what the job's tests ask for. */
+  #scriptsOf(file: string, words: Set<string>, job: Job): string[] {
+    const { lesson } = job
     const isAskedFor = (some: string[]): boolean => some.length === 0 || some.some((word) => words.has(word))
     if (!this.#isFollowed(file)) return []
-    const { scripts, lazy, code } = this.#referencesOf(file)
+    const { lazy, code } = this.#referencesOf(file)
     const page = isBuilder(file) ? this.#page.filter((one) => isAskedFor([wordForPart(one) ?? []].flat())) : []
-    return [...scripts, ...page].filter((target) => {
+    return [...this.#loadedBy(file, job), ...page].filter((target) => {
       if (!file.startsWith('tests/tools/') && [SITES, COMMAND_BUNDLER].includes(target)) return false
       if (lazy.has(target) && !isAskedFor(wordsFor(target, file, code))) return false
       const server = lesson && !serverOf(file) && serverOf(target)

@@ -40,7 +40,7 @@ export class Inputs {
         digest([
           job.file,
           String(job.runner === 'browser' && siteOf(job.file)),
-          ...(job.lesson ? [] : (job.batch?.all ?? [])),
+          ...((job.lesson ?? job.benchmark) ? [] : (job.batch?.all ?? [])),
           ...lines.sort(),
         ]),
       )
@@ -89,7 +89,7 @@ export class Inputs {
   }
 
   #of(job: Job): Distances {
-    const key = `${job.file} ${job.lesson}`
+    const key = `${job.file} ${job.lesson ?? job.benchmark}`
     if (!this.#distances.has(key)) {
       const read = job.reads && this.#project.names.filter((file) => job.reads!.test(file))
       this.#distances.set(key, read ? new Map(read.map((file) => [file, 1])) : this.#graph.inputsOf(job))

@@ -33,3 +33,14 @@ export const wordsIn = (code: string): string[] => [
   ...(code.match(/(?<=(?<!scope: )['"`]|faultline )[a-z][a-z-]+(?=['"` ])/g) ?? []),
   ...PARTS.map(([, word]) => word).filter((word) => code.toLowerCase().includes(word)),
 ]
+
+/** It names every benchmark, and loads each on a line of its own. */
+export const BENCHMARKS = 'bench/cases.ts'
+
+/** Whether the script `file` loads `target` only for benchmarks other than this one. */
+export function isOtherBenchmark(target: string, file: string, code: string, benchmark: string): boolean {
+  if (file !== BENCHMARKS || !target.startsWith('bench/cases/')) return false
+  // A line may stand for a family, as in `limits-${name}`.
+  const key = new RegExp(String.raw`^ *'?${benchmark}'?:|\b${benchmark.split('-')[0]}-\$\{`)
+  return !code.split('\n').some((line) => key.test(line) && line.includes(target.replace('bench', '.')))
+}
