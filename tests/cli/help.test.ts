@@ -18,3 +18,14 @@ it.each(listed.map((command) => [command.name(), command] as const))(
     expect(text).toMatch(/\nExamples.*:\n {2}npx faultline [^]*\nExit code: /)
   },
 )
+
+it('the help groups the commands by who uses them, and starts each group with the usual first command', () => {
+  const groups = [...program.helpInformation().matchAll(/^(\S.*):\n {2}([a-z]+)/gm)]
+  expect(groups.map(([, heading, first]) => `${heading}: ${first}`)).toEqual([
+    'Run your own project: open',
+    'Find its bugs: swarm',
+    'Write and publish a course: new',
+    'Grade a class: grade',
+    'Run a school: serve',
+  ])
+})

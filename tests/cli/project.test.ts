@@ -419,7 +419,7 @@ describe('the command line itself', () => {
     expect(await faultline(dir, '--help')).toMatchObject({
       code: 0,
       stderr: '',
-      stdout: expect.stringContaining('exec [options] <dir>') as string,
+      stdout: expect.stringMatching(/^ {2}exec +run one Python command/m) as string,
     })
     expect(await faultline(dir, 'chek')).toMatchObject({
       code: 2,

@@ -4,6 +4,7 @@ import { addAuthoringCommands } from './authoring.ts'
 import { addBuildCommand } from './build.ts'
 import { addCertificateCommands } from './certificates.ts'
 import { addGradingCommands } from './grading.ts'
+import { groupCommands } from './groups.ts'
 import { addProjectCommands } from './projects.ts'
 import { addSchoolCommands } from './school.ts'
 import type { Done } from './shared.ts'
@@ -27,5 +28,6 @@ export function makeProgram(done: Done): Command {
   addCertificateCommands(program, done)
   addSchoolCommands(program, done)
   addProjectCommands(program, done)
+  groupCommands(program)
   return program
 }
