@@ -55,7 +55,7 @@ export async function newCourse(dir: string, title: string, from: string[] = [])
     said(
       path.join(dir, 'lessons', 'course.yaml'),
       'choose the lessons in that file, and look at the site: ' +
-        `${there === '' ? '' : `cd ${dir} && `}npx faultline build --local --open`,
+        `${there === '' ? '' : `cd ${/\s/.test(dir) ? `"${dir}"` : dir} && `}npx faultline build --local --open`,
     )
     return OK
   }
