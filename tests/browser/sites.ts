@@ -1,3 +1,5 @@
+import path from 'node:path'
+
 /**
  * Which site each spec opens, by its path; `*` stands for any part of a name. A spec that is in neither REAL_SITE nor
  * NO_SITE opens the fixture site (tools/fixture-site.ts).
@@ -23,8 +25,7 @@ const NO_SITE = specs(
 
 export type Site = 'real' | 'fixture'
 
-const isIn = (patterns: string[], spec: string): boolean =>
-  patterns.some((pattern) => new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^/]*')}$`).test(spec))
+const isIn = (patterns: string[], spec: string): boolean => patterns.some((pattern) => path.matchesGlob(spec, pattern))
 
 export const siteOf = (spec: string): Site | null =>
   isIn(NO_SITE, spec) ? null : isIn(REAL_SITE, spec) ? 'real' : 'fixture'
