@@ -1,4 +1,4 @@
-# Publishes the packages and the site of a tag, once all tests have passed. See docs/contributing/RELEASING.md.
+# Publishes the packages and the site of a tag, once all tests have passed. See docs/contributing/TESTING.md.
 name: Release
 
 on:

@@ -13,7 +13,7 @@ interface ManualReference {
 
 /** Only the manual's own folders match, because a learner's project may have a docs folder too. */
 const REFERENCE =
-  /(?<![\w/.-])(docs\/(?:(?:learning|teaching|projects|contributing)\/[A-Z-]+|SPEC|CLI|UPGRADING)\.md)(?:, ([\w ]+)(?=\)))?/g
+  /(?<![\w/.-])(docs\/(?:(?:learning|teaching|projects)\/[A-Z-]+|CLI|UPGRADING)\.md)(?:, ([\w ]+)(?=\)))?/g
 
 /** Returns the anchor that GitHub gives a heading. */
 export const anchorOf = (heading: string): string =>
@@ -28,12 +28,12 @@ export const anchorOf = (heading: string): string =>
  * are part of the event log, whose hash must not change.
  */
 export const manualReferences = (text: string): ManualReference[] =>
-  [...text.matchAll(REFERENCE)].map(({ 0: whole, 1: file = '', 2: heading = '', index }) => {
-    const found = { from: index, to: index + whole.length, file, anchor: anchorOf(heading) }
-    if (file !== 'docs/SPEC.md') return found
-    // Each part of the spec is a page of its own. Its index says where a rule's number is.
-    return { ...found, anchor: '', file: /^\D+$/.test(heading) ? `docs/spec/${found.anchor}.md` : file }
-  })
+  [...text.matchAll(REFERENCE)].map(({ 0: whole, 1: file = '', 2: heading = '', index }) => ({
+    from: index,
+    to: index + whole.length,
+    file,
+    anchor: anchorOf(heading),
+  }))
 
 /** Returns the route of a page in a site, such as /manual/projects/compose/:servers. */
 export function manualRoute(file: string, anchor = ''): string {
@@ -42,6 +42,13 @@ export function manualRoute(file: string, anchor = ''): string {
 }
 
 export const atHeading = (route: string, anchor: string): string => (anchor ? `${route}/:${anchor}` : route)
+
+/** Returns where an address of the manual leads today. A heading follows its page, and a page its folder. */
+export function currentAddress(address: string, moved: Record<string, string>): string {
+  const route = address.split('/:')[0]!
+  const known = [address, route, route.replace(/\/[^/]*$/, '')].find((one) => Object.hasOwn(moved, one))
+  return known === undefined ? address : moved[known]!
+}
 
 /** The words to search for follow this route. */
 export const MANUAL_SEARCH = '/manual/search/'

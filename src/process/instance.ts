@@ -26,7 +26,7 @@ import { machineFailureOf } from '../contract/machine-failure.ts'
  * is already imported in it. Without a snapshot, Python has to start and import everything.
  *
  * Native extensions are loaded before Python starts, both when the snapshot is made and when it is restored. This way
- * their memory and table bases agree (see docs/decisions/0002).
+ * their memory and table bases agree (docs/contributing/DECISIONS.md).
  */
 export interface Instance {
   py: Pyodide

@@ -49,7 +49,7 @@ const PATH_IN_HANDLE = 36
 const compiled = new Map<string, WebAssembly.Module>()
 
 /**
- * Links the compiled modules of packages when Python opens them (decision 0015). What Emscripten's own linker does can
+ * Links the compiled modules of packages when Python opens them (decision 15). What Emscripten's own linker does can
  * be neither undone nor repeated at the same addresses, and a checkpoint needs both.
  */
 export class Linker {

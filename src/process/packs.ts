@@ -17,7 +17,7 @@ export const NO_PACKS: PacksState = { installed: [], libraries: [], loops: [] }
 /** The archives that have been fetched from each image, by the name of the pack. */
 const fetched = new WeakMap<OptionalFiles, Map<string, Uint8Array>>()
 
-/** The packs of the program that runs in one interpreter (decision 0015). */
+/** The packs of the program that runs in one interpreter (decision 15). */
 export class Packs {
   readonly #instance: Instance
   readonly #archives: Map<string, Uint8Array>

@@ -10,7 +10,7 @@ export const LIMITS = {
   requestsOfAccount: 300,
   requestsOfAddress: 1200,
   name: 100,
-  /** Bytes in the request with a lesson's folder, and in what is made of it. docs/teaching/SCHOOL-LESSONS.md has these. */
+  /** Bytes in the request with a lesson's folder, and in what is made of it. docs/teaching/SCHOOL.md has these. */
   upload: 12 * 1024 * 1024,
   builtLesson: 20_000_000,
   secondsToRead: 60,

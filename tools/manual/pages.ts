@@ -4,6 +4,8 @@ import { ROOT } from '../../src/node/system/paths.ts'
 
 export const INDEX = 'docs/README.md'
 
+export const MOVED = 'docs/moved.txt'
+
 export const readPage = (file: string, root = ROOT): string => fs.readFileSync(path.join(root, file), 'utf8')
 
 /** A link within the project. `file` is relative to the project's root. */
@@ -46,7 +48,11 @@ function linksOf(page: string, root: string): Link[] {
   return links
 }
 
-/** Returns the pages that the index leads to, in its order, and their images. Nothing under lessons/ is ever a page. */
+/** These are about Faultline's source, so neither sites nor packages have them. */
+export const isForContributors = (file: string): boolean =>
+  /^(CONTRIBUTING\.md|docs\/(ARCHITECTURE\.md|SPEC\.md|spec\/|contributing\/))/.test(file)
+
+/** Returns the users' pages that the index leads to, in its order, and their images. No lesson's file is ever a page. */
 export function manualFiles(root = ROOT): { pages: string[]; images: string[] } {
   const pages = new Set([INDEX])
   const images = new Set<string>()
@@ -54,7 +60,7 @@ export function manualFiles(root = ROOT): { pages: string[]; images: string[] } 
     for (const { file, isImage } of linksOf(page, root)) {
       if (!fs.existsSync(path.join(root, file))) throw new Error(`${page} links to ${file}, which does not exist.`)
       if (isImage) images.add(file)
-      else if (/^(docs\/.+|[^/]+)\.md$/.test(file)) pages.add(file)
+      else if (/^(docs\/.+|[^/]+)\.md$/.test(file) && !isForContributors(file)) pages.add(file)
     }
   }
   return { pages: [...pages], images: [...images] }

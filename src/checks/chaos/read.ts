@@ -364,7 +364,7 @@ class Reader {
       this.#source.wrong(
         [...path, 'type'],
         `there is no fault ${JSON.stringify(spec.type ?? null)}`,
-        `The faults are ${faultSpecSchema.def.options.map((option) => option.def.shape.type.def.values[0]).join(', ')} (docs/SPEC.md).`,
+        `The faults are ${faultSpecSchema.def.options.map((option) => option.def.shape.type.def.values[0]).join(', ')} (docs/teaching/CHECKS.md, Faults).`,
       )
       return
     }

@@ -22,7 +22,7 @@ export function readFault(
   const where = SCOPE.map((key) => (key === 'from' ? from : key))
   if (spec.type === undefined)
     throw new CheckMistake(
-      `a fault needs a type, such as {"type": "latency", "latency": 3000, "to": "payments"}. It also accepts the parameters of that type (docs/SPEC.md, Faults) and ${where.join(', ')}; the types are ${[...PARAMETERS.keys()].join(', ')}`,
+      `a fault needs a type, such as {"type": "latency", "latency": 3000, "to": "payments"}. It also accepts the parameters of that type (docs/teaching/CHECKS.md, Faults) and ${where.join(', ')}; the types are ${[...PARAMETERS.keys()].join(', ')}`,
     )
   const known = PARAMETERS.get(String(spec.type))
   if (!known)

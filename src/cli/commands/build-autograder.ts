@@ -51,6 +51,6 @@ export async function buildAutograderCommand(course: string, options: Autograder
   return OK
 }
 
-/** The memory to ask for. docs/teaching/AUTOGRADERS.md has the measurements. */
+/** The memory to ask for. docs/teaching/LMS.md has the measurements. */
 const gigabytesFor = ({ lesson, lab }: LoadedLesson): number =>
   lesson.sitting || lab!.services.length > 2 || !lab!.services.every(hasProgram) ? 3 : 1.5

@@ -51,7 +51,7 @@ export function addBuildCommand(program: Command, done: Done): void {
     .option('--local', 'for this machine only: faster, but visitors from elsewhere would download more')
     .option('--open', 'serve it on this machine and open it, until you press Ctrl-C')
     .addOption(
-      new Option('--autograder [platform]', 'make an autograder for one lesson instead (docs/teaching/AUTOGRADERS.md)')
+      new Option('--autograder [platform]', 'make an autograder for one lesson instead (docs/teaching/LMS.md)')
         .choices(PLATFORMS)
         .preset('gradescope')
         .conflicts(['lms', 'perLesson', 'hostedAt', 'allowPlatform', 'solutions', 'everything', 'local', 'open']),

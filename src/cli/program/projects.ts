@@ -290,7 +290,7 @@ export function addProjectCommands(program: Command, done: Done): void {
   program
     .command('promtool')
     .summary('test alerting rules')
-    .description("Does what Prometheus' own promtool does with unit tests for rules (docs/projects/ALERTS.md).")
+    .description("Does what Prometheus' own promtool does with unit tests for rules (docs/projects/SERVERS.md).")
     .addHelpText('after', ending('promtool'))
     .command('test')
     .description('Runs unit tests.')

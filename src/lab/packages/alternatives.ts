@@ -45,7 +45,7 @@ export const DO_WITHOUT: ReadonlySet<string> = new Set(
 
 /** Limits for packages whose later versions are not known to run here. A project may still ask for one of those. */
 export const NOT_LATER: ReadonlyMap<string, string> = new Map([
-  // The lab's workers are compared with the real ones up to 5.6 (docs/projects/WORKERS.md).
+  // The lab's workers are compared with the real ones up to 5.6 (docs/projects/PACKS.md).
   ['celery', '<5.7'],
   ['kombu', '<5.7'],
 ])

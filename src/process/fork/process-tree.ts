@@ -21,7 +21,7 @@ interface Step {
 }
 
 /**
- * A program and the children that it has forked, as one process of the kernel (decision 0018). Each child is an
+ * A program and the children that it has forked, as one process of the kernel (decision 18). Each child is an
  * interpreter that starts with a copy of its parent's memory. They take turns until none has anything left to do.
  */
 export class ProcessTree implements Process {

@@ -3,7 +3,7 @@ import type { Ns } from '../../lib/time.ts'
 import { headerOf } from './header.ts'
 
 /**
- * An incremental HTTP/1.1 decoder whose whole state is plain data (docs/decisions/0001-own-http-decoder.md explains why
+ * An incremental HTTP/1.1 decoder whose whole state is plain data (docs/contributing/DECISIONS.md explains why
  * it is our own). `advance` decodes up to the next boundary of a message and returns which one it was, so that a proxy
  * can act between two messages of one segment.
  */

@@ -2,7 +2,7 @@
 const EVERY = 1000
 /**
  * How many pings may stay unanswered before the thread counts as hung, for example in a native call that never returns.
- * Loops in Python are detected much earlier by counting (docs/decisions/0004), so this can be patient with a busy
+ * Loops in Python are detected much earlier by counting (docs/contributing/DECISIONS.md), so this can be patient with a busy
  * machine.
  */
 const MISSES = 15

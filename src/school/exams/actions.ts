@@ -9,7 +9,7 @@ import { HttpError } from '../http/route.ts'
 import { advanced, TOLERANCE } from './clock.ts'
 import type { Sitting } from './tables.ts'
 
-/** docs/teaching/SCHOOL-EXAMS.md states each figure. */
+/** docs/teaching/SCHOOL.md and SCHOOL-EXAMS.md state each figure. */
 const MOST = { actions: 20_000, bytes: 16 * 1024 * 1024, rollbacks: 3 }
 /** An action that arrives so long after its moment is flagged. */
 const LATE: Ns = 2 * MINUTE

@@ -1,4 +1,4 @@
-/** What a lesson's author tells the scripted provider (docs/teaching/LANGUAGE-MODELS.md). Times are milliseconds. */
+/** What a lesson's author tells the scripted provider (docs/teaching/CHECKS.md). Times are milliseconds. */
 export interface Script {
   /** The base URL of the API, such as https://api.llm.example/v1. */
   url: string

@@ -48,7 +48,7 @@ export default function Home() {
         <h1>Write a lesson</h1>
         <p className={page.lede}>
           Build a system, break it, and turn what happened into exercises and checks. The page proves that the lesson
-          works. <Link href="/manual/teaching/editor">Read the guide</Link>
+          works. <Link href="/manual/teaching/authoring/:write-a-lesson-in-the-browser">Read the guide</Link>
         </p>
         <div className={page.columns}>
           <section aria-labelledby="begin">

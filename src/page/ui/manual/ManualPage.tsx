@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import manual from 'virtual:manual'
 import { useHashLocation } from 'wouter/use-hash-location'
-import { MANUAL_SEARCH } from '../../../lib/manual.ts'
+import { currentAddress, MANUAL_SEARCH } from '../../../lib/manual.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { classes } from '../design/classes.ts'
 import prose from '../lesson/Prose.module.css'
@@ -19,7 +19,7 @@ export default function ManualPage() {
   const [encoded, navigate] = useHashLocation()
   const address = ALIASES[encoded] ?? percentDecode(encoded)
   const query = address.startsWith(MANUAL_SEARCH) ? address.slice(MANUAL_SEARCH.length) : null
-  const [route = '', anchor = ''] = address.replace(/\/$/, '').split('/:')
+  const [route = '', anchor = ''] = currentAddress(address.replace(/\/$/, ''), manual.moved).split('/:')
   // On a phone, the contents close when the reader leaves the address at which they were opened.
   const [openAt, setOpenAt] = useState('')
   const isOpen = openAt === address

@@ -57,7 +57,7 @@ const HANDS: ForwardHandlers = {
 }
 
 /**
- * Apache Kafka 4.0 in KRaft mode: a broker that is also a controller, alone or as one of several (docs/decisions/0011).
+ * Apache Kafka 4.0 in KRaft mode: a broker that is also a controller, alone or as one of several (docs/contributing/DECISIONS.md).
  */
 export const kafka: MessageBroker<Kafka> = {
   system: 'kafka',
