@@ -23,7 +23,7 @@ export function limitBench(name: string): Bench<Sizes> {
     against: 'ten times as much, and more than the limit',
     unit: 's',
     better: 'less',
-    budget: row.past ? { text: 'told', met: (line) => line['past_told'] === 'yes' } : null,
+    budget: row.past ? { text: 'reported', met: (line) => line['past_told'] === 'yes' } : null,
     rounds: 1,
     full: { ten, past },
     short: { ten: null, past: null },
@@ -91,7 +91,7 @@ function table(lines: Line[]): string {
   const beyond = (line: Line): string =>
     line['past'] === undefined
       ? ''
-      : `${String(line['past'])}: ${line['past_told'] === 'yes' ? 'told' : 'NOT TOLD'}, ${(line['past_s'] as number).toFixed(1)} s by the clock`
+      : `${String(line['past'])}: ${line['past_told'] === 'yes' ? 'reported' : 'NOT REPORTED'}, ${(line['past_s'] as number).toFixed(1)} s elapsed`
   const rows = lines.map((line) => [
     line['what'],
     took(line, 'usual', line.ours),

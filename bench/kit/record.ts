@@ -47,7 +47,7 @@ export function recordIn(page: string, measured: readonly Measured[], when: stri
 const HEAD = '| name | ours | peer | ratio | budget | also | measured on |\n|---|---|---|---|---|---|---|'
 
 function rowOf({ bench, line }: Measured, when: string): string {
-  const budget = bench.budget === null ? '' : `${bench.budget.text}: ${bench.budget.met(line) ? 'met' : 'short'}`
+  const budget = bench.budget === null ? '' : `${bench.budget.text}: ${bench.budget.met(line) ? 'met' : 'missed'}`
   const cells = [
     `\`${line.name}\``,
     shown(line.ours, line.unit),

@@ -181,7 +181,7 @@ export const ROWS: Row[] = [
   },
   {
     name: 'recursion',
-    what: 'calls in one another',
+    what: 'nested calls',
     unit: 'calls',
     sizes: [90, 900, 100_000],
     at: (calls) => web(`def call(n: int) -> int:\n    return n and call(n - 1)\n\n\ncall(${calls})\nprint("done")\n`),
@@ -198,7 +198,7 @@ export const ROWS: Row[] = [
   },
   {
     name: 'answer',
-    what: 'an answer between services',
+    what: 'a response between services',
     unit: 'MB',
     sizes: [1, 10, null],
     at: (mb) => caller(1, mb * MB),
@@ -206,8 +206,8 @@ export const ROWS: Row[] = [
   },
   {
     name: 'load',
-    what: '`lab.load`, answers of 16 kB',
-    unit: 'answers',
+    what: '`lab.load`, responses of 16 kB',
+    unit: 'responses',
     sizes: [100, 1000, null],
     at: (count) => ({
       ...web(
@@ -220,7 +220,7 @@ export const ROWS: Row[] = [
   },
   {
     name: 'kept',
-    what: 'answers that a check has at once',
+    what: 'responses that a check holds at once',
     unit: 'MB',
     sizes: [10, 100, 1000],
     at: (mb) => ({
