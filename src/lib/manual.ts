@@ -13,7 +13,7 @@ interface ManualReference {
 
 /** Only the manual's own folders match, because a learner's project may have a docs folder too. */
 const REFERENCE =
-  /(?<![\w/.-])(docs\/(?:(?:learning|teaching|projects)\/[A-Z-]+|CLI|UPGRADING)\.md)(?:, ([\w ]+)(?=\)))?/g
+  /(?<![\w/.-])(docs\/(?:(?:learning|teaching|projects)\/[A-Z-]+|SPEC|CLI|UPGRADING)\.md)(?:, ([\w ]+)(?=\)))?/g
 
 /** Returns the anchor that GitHub gives a heading. */
 export const anchorOf = (heading: string): string =>

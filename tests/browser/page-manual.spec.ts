@@ -30,6 +30,11 @@ test('[K23] a reader opens the manual, searches it, and comes back to the result
   await expect(heading(page, 'The manual has no such page')).toBeVisible()
 })
 
+test('the address of a page that has moved opens its successor', async ({ page }) => {
+  await page.goto('./#/manual/teaching/marking/:an-old-heading')
+  await expect(heading(page, 'Grade a class')).toBeFocused()
+})
+
 test('the palette hands a search over to the manual', async ({ page }) => {
   await page.goto('./#/glossary')
   await heading(page, 'Glossary').waitFor()

@@ -4,8 +4,8 @@ import type { Command } from 'commander'
 import { describe, expect, it } from 'vitest'
 import { makeProgram } from '../../src/cli/program/index.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { atHeading, manualReferences, manualRoute } from '../../src/lib/manual.ts'
-import { manualFiles, readPage } from '../../tools/manual/pages.ts'
+import { atHeading, currentAddress, manualReferences, manualRoute } from '../../src/lib/manual.ts'
+import { isForContributors, manualFiles, readPage } from '../../tools/manual/pages.ts'
 import { renderManual } from '../../tools/manual/render.ts'
 import { foundIn, secretLines } from '../cli/solution-lines.ts'
 
@@ -13,16 +13,35 @@ import { foundIn, secretLines } from '../cli/solution-lines.ts'
 
 const glob = (pattern: string): string[] =>
   fs.globSync(pattern, { cwd: ROOT }).map((file) => file.replaceAll(path.sep, '/'))
-const { pages, contents } = renderManual((file) => file)
+const { pages, contents, moved } = renderManual((file) => file)
 const routes = new Set(
   pages.flatMap(({ route, sections }) => [route, ...sections.map(({ id }) => atHeading(route, id))]),
 )
 
 describe('the manual of a site', () => {
-  it('has every page of the docs at a route of its own, with one title', () => {
-    expect(glob('docs/**/*.md').filter((file) => !routes.has(manualRoute(file)))).toEqual([])
+  it('has every page for users at a route of its own, with one title', () => {
+    expect(glob('docs/**/*.md').filter((file) => routes.has(manualRoute(file)) === isForContributors(file))).toEqual([])
     expect(new Set(pages.map(({ route }) => route)).size).toBe(pages.length)
     expect(pages.filter(({ sections }) => sections.findLastIndex(({ level }) => level === 1) !== 0)).toEqual([])
+  })
+
+  it('leads from every address of release 1.0 to a page or heading that exists', () => {
+    const released = readPage('tests/surface/released/1.0/manual.txt')
+      .trim()
+      .split('\n')
+      .flatMap((line) => {
+        const [file = '', ...anchors] = line.split(' ')
+        return ['', ...anchors].map((anchor) => manualRoute(file, anchor))
+      })
+    expect(released.length).toBeGreaterThan(500)
+    expect(released.filter((address) => !routes.has(currentAddress(address, moved)))).toEqual([])
+    expect(currentAddress('/manual/projects/alerts/:unit-tests-for-rules', moved)).toBe(
+      '/manual/projects/servers/:unit-tests-for-rules',
+    )
+  })
+
+  it('redirects no address that it has', () => {
+    expect([...routes].filter((route) => currentAddress(route, moved) !== route)).toEqual([])
   })
 
   it('takes its contents from the index', () => {
@@ -46,7 +65,7 @@ describe('the manual of a site', () => {
   it('has no dead link', () => {
     const html = pages.flatMap(({ sections }) => sections.map((section) => section.html)).join('')
     const links = html.match(/(?<=href=")(?!https?:|mailto:)[^"]*/g)!
-    expect(links.length).toBeGreaterThan(300)
+    expect(links.length).toBeGreaterThan(5 * pages.length)
     expect(links.filter((link) => !routes.has(decodeURI(link.slice(1))))).toEqual([])
   })
 
@@ -67,7 +86,7 @@ describe('references to the manual', () => {
   it('name a page and a heading that exist', () => {
     expect(lines.length).toBeGreaterThan(40)
     const isDead = (text: string) =>
-      manualReferences(text).some(({ file, anchor }) => !routes.has(manualRoute(file, anchor)))
+      manualReferences(text).some(({ file, anchor }) => !routes.has(currentAddress(manualRoute(file, anchor), moved)))
     expect(lines.filter(({ text }) => isDead(text))).toEqual([])
   })
 
