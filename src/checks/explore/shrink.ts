@@ -3,7 +3,7 @@
  * list of parts that still fails by leaving out halves, quarters, and so on down to single parts. `fails` runs one
  * list; at most `budget.left` lists are run.
  */
-export async function leaveOut<T>(
+export async function removeParts<T>(
   parts: T[],
   fails: (parts: T[]) => Promise<boolean>,
   budget: { left: number },

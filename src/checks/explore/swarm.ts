@@ -9,7 +9,7 @@ import { realCommandsOf } from './real-faults.ts'
 import type { Injected, Schedule } from './schedule.ts'
 import type { PlannedRequest, Scenario } from './scenario.ts'
 import { sendSetUp, setUpRequestsOf } from './set-up-requests.ts'
-import { leaveOut, makeSmaller } from './shrink.ts'
+import { removeParts, makeSmaller } from './shrink.ts'
 import { findViolations, recordBaseline, unhandled, type Baseline } from './baseline.ts'
 import { endpointIn, nothingSucceeded, reachOf, type CauseIn } from './reach.ts'
 import { warmUp } from './warm-up.ts'
@@ -43,7 +43,7 @@ interface Booted {
   problem: string | null
   ready: Checkpoint | null
   /** The run without faults. */
-  calm: Played | null
+  baselineRun: Played | null
   baseline: Baseline | null
   baselineViolations: Violation[]
   reach: Reach[]
@@ -82,16 +82,16 @@ export class Swarm {
         (violation) => signatureOf(violation) === signatureOf(first),
       )
     const budget = { left: MAX_REPLAYS }
-    const few = await leaveOut(run.injected, fails, budget)
+    const few = await removeParts(run.injected, fails, budget)
     const short = await makeSmaller(few, shorter, fails, budget)
     return short.toSorted((a, b) => a.at - b.at || lasts(a) - lasts(b))
   }
 
-  /** The run of this seed's lab without any fault, and what is wrong with it. `calm` is null if it does not start. */
-  async withoutFaults(seed: number): Promise<{ calm: Played | null; broken: Violation[]; reach: Reach[] }> {
+  /** The run of this seed's lab without any fault, and what is wrong with it. `baseline` is null if it does not start. */
+  async withoutFaults(seed: number): Promise<{ baseline: Played | null; broken: Violation[]; reach: Reach[] }> {
     const booted = await this.#prepare(seed)
     const broken = booted.problem === null ? booted.baselineViolations : notStarted(seed, booted).broken
-    return { calm: booted.calm, broken, reach: booted.reach }
+    return { baseline: booted.baselineRun, broken, reach: booted.reach }
   }
 
   /** Runs a seed's lab with these faults and requests, and returns what is wrong with this very run. */
@@ -165,7 +165,7 @@ export class Swarm {
       world,
       problem,
       ready: problem === null ? world.checkpoint() : null,
-      calm: null,
+      baselineRun: null,
       baseline: null,
       baselineViolations: [],
       reach: [],
@@ -174,7 +174,7 @@ export class Swarm {
     this.#booted = booted
     if (problem !== null) return booted
     const played = await play(world, this.#deps.scenario, [])
-    booted.calm = played
+    booted.baselineRun = played
     const broken = this.#judge(booted, played)
     booted.baselineViolations = broken.length > 0 ? broken : nothingSucceeded(played, world, this.#deps.causeIn)
     booted.reach = reachOf(

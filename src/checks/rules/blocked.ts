@@ -2,8 +2,8 @@ import type { EventOf } from '../../contract/events.ts'
 import type { Trial } from '../../contract/swarm.ts'
 import { quoted } from '../../lib/python-text.ts'
 import { MS, SECOND } from '../../lib/time.ts'
-import { labelOf } from '../explore/hunt/finding-text.ts'
-import { eventsFor, ofKind, type Run } from './bench.ts'
+import { labelOf } from '../search/finding-text.ts'
+import { eventsFor, ofKind, type Run } from './trial-runner.ts'
 import { linkOf, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
 import type { Action, Link } from './action.ts'
@@ -22,13 +22,13 @@ const LATENCY = 150
 export const blocked: Rule = {
   name: 'blocked',
 
-  aims({ actions, run }, bench) {
+  aims({ actions, run }, runner) {
     const aim = (action: Action, subject: string, link?: Link) => ({
       subject,
       async trial() {
         const plan = new Plan().prepare(action)
         if (link) plan.inject({ type: 'latency', latency: LATENCY }, link, 5 * SECOND)
-        return withBystander(await bench.run(plan.send(action).trial(SECOND)))
+        return withBystander(await runner.run(plan.send(action).trial(SECOND)))
       },
     })
     return actions.flatMap((action) => {

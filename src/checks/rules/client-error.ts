@@ -1,4 +1,4 @@
-import { labelOf } from '../explore/hunt/finding-text.ts'
+import { labelOf } from '../search/finding-text.ts'
 import { statusOf, succeeded } from '../explore/sent-requests.ts'
 import { duringFault, linkOf } from './plan.ts'
 import type { Rule } from './rule.ts'
@@ -24,12 +24,12 @@ export const clientError: Rule = {
       ),
     ),
 
-  async judge(run, bench) {
+  async judge(run, runner) {
     const request = run.sent.length - 1
     const sent = run.sent[request]
     const status = sent ? statusOf(sent) : 0
     if (!sent || status < 400 || status >= 500 || HONEST.includes(status)) return null
-    const usual = (await bench.control(run)).sent[request]
+    const usual = (await runner.control(run)).sent[request]
     if (!usual || !succeeded(usual)) return null
     const { from, to } = linkOf(run.trial)
     return {

@@ -2,7 +2,7 @@ import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { bodyOf, statusOf, succeeded, type Sent } from '../explore/sent-requests.ts'
 import { markOf } from '../explore/workload.ts'
-import type { Run } from './bench.ts'
+import type { Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
 
 /** Something that a service has done to another for good. */

@@ -5,8 +5,8 @@ import { SECOND } from '../../lib/time.ts'
 import { ofKind as observed, readObservation, type Observation } from '../grade/cause/observations.ts'
 import { tracebacksIn } from '../grade/cause/printed-tracebacks.ts'
 import { Sources, type Line } from '../grade/cause/sources.ts'
-import { eventsFor, type Bench, type Run } from './bench.ts'
-import type { Breach, Clue } from './rule.ts'
+import { eventsFor, type TrialRunner, type Run } from './trial-runner.ts'
+import type { RuleViolation, Clue } from './rule.ts'
 
 export type Project = Pick<RunRequest, 'files' | 'lab'>
 type Place = Pick<Finding, 'code' | 'exception'>
@@ -33,8 +33,13 @@ const placeOf = (code: Line | undefined, exception?: string): Place => ({
   }),
 })
 
-/** [E40] Finds the line behind a breach. If the log does not name it, the trial is run again under observation. */
-export async function locate(project: Project, { clue, event }: Breach, run: Run, bench: Bench): Promise<Place> {
+/** [E40] Finds the line behind a violation. If the log does not name it, the trial is run again under observation. */
+export async function locate(
+  project: Project,
+  { clue, event }: RuleViolation,
+  run: Run,
+  runner: TrialRunner,
+): Promise<Place> {
   const sources = new Sources(project, {})
   sources.meet(run.log)
   if (clue.line === 'event') return placeOf(sources.at(event))
@@ -63,7 +68,7 @@ export async function locate(project: Project, { clue, event }: Breach, run: Run
           return { ...fault, command: { ...fault.command, scope: { ...fault.command.scope, duration: 30_000 } } }
         })
   const requests = trial.requests.slice(0, (clue.request ?? Infinity) + 1)
-  const again = await bench.observe(
+  const again = await runner.observe(
     { faults: faults.filter(({ kind }) => kind !== 'crash'), requests, rest: 2 * SECOND },
     (one) => {
       const observation = all.length < MOST_OBSERVATIONS && isOfService(one) ? readObservation(one) : null

@@ -2,9 +2,9 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
 import { quoted } from '../../lib/python-text.ts'
 import { MS, SECOND } from '../../lib/time.ts'
-import { labelOf } from '../explore/hunt/finding-text.ts'
+import { labelOf } from '../search/finding-text.ts'
 import { succeeded } from '../explore/sent-requests.ts'
-import { eventsFor, ofKind, type Bench, type Run } from './bench.ts'
+import { eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { effectsIn } from './effects.ts'
 import { functionOf, jobsIn, successOf, type Job } from './messages.ts'
 import { crashOf, Plan } from './plan.ts'
@@ -24,16 +24,16 @@ const TWO_DAYS = 48 * 3_600_000
 export const lostTask: Rule = {
   name: 'lost-task',
 
-  aims: ({ actions, run }, bench) =>
+  aims: ({ actions, run }, runner) =>
     actions.flatMap((action) =>
       jobsIn(action.events).flatMap(({ delivery }, nth) => {
         const worker = run.serviceOf(delivery.to)
-        if (bench.scenario.crash?.includes(worker) === false || nth > 1) return []
-        return [{ subject: worker, trial: () => killedAtWork(action, nth, worker, bench) }]
+        if (runner.scenario.crash?.includes(worker) === false || nth > 1) return []
+        return [{ subject: worker, trial: () => killedAtWork(action, nth, worker, runner) }]
       }),
     ),
 
-  async judge(run, bench) {
+  async judge(run, runner) {
     const write = run.sent.length - 1
     const sent = run.sent[write]
     const crash = run.trial.faults.find((fault) => fault.kind === 'crash')
@@ -43,7 +43,7 @@ export const lostTask: Rule = {
     // Nothing can be said of a worker that has not come back.
     if (!run.running.some((process) => run.serviceOf(process) === worker)) return null
     const jobs = jobsIn(eventsFor(run, write))
-    const spared = await untilDone({ ...run.trial, faults: run.trial.faults.filter(isLatency) }, bench)
+    const spared = await untilDone({ ...run.trial, faults: run.trial.faults.filter(isLatency) }, runner)
     const usual = jobsIn(eventsFor(spared, write))
     for (const [nth, job] of jobs.entries()) {
       const end = usual[nth] && endOf(usual[nth], spared)
@@ -74,18 +74,18 @@ export const lostTask: Rule = {
 const isLatency = (fault: Injected): boolean => fault.kind === 'fault' && fault.command.spec.type === 'latency'
 
 /** Runs a trial until the jobs of its last request have ended. An idle worker is slow to simulate, so it tries briefly first. */
-async function untilDone(trial: Trial, bench: Bench): Promise<Run> {
-  const brief = await bench.run({ ...trial, rest: 3 * SECOND })
+async function untilDone(trial: Trial, runner: TrialRunner): Promise<Run> {
+  const brief = await runner.run({ ...trial, rest: 3 * SECOND })
   const isDone = jobsIn(eventsFor(brief, brief.sent.length - 1)).every((job) => successOf(job, brief.events))
-  return isDone ? brief : bench.run({ ...trial, rest: LONGEST })
+  return isDone ? brief : runner.run({ ...trial, rest: LONGEST })
 }
 
 /** Watches the task once, and then kills its worker shortly before the end. */
-async function killedAtWork(action: Action, nth: number, worker: string, bench: Bench): Promise<Trial | null> {
+async function killedAtWork(action: Action, nth: number, worker: string, runner: TrialRunner): Promise<Trial | null> {
   for (const isSlowed of [false, true]) {
     const plan = new Plan().prepare(action)
     if (isSlowed) plan.inject({ type: 'latency', latency: LATENCY }, { from: worker }, 10 * SECOND)
-    const watched = await untilDone(plan.send(action).trial(0), bench)
+    const watched = await untilDone(plan.send(action).trial(0), runner)
     const job = jobsIn(eventsFor(watched, watched.sent.length - 1))[nth]
     const end = job && endOf(job, watched)
     if (!job || !end) return null
@@ -98,7 +98,7 @@ async function killedAtWork(action: Action, nth: number, worker: string, bench: 
     const crash = crashOf(
       job.delivery.to,
       at,
-      bench.lab.services.some(({ name, workload }) => name === worker && workload),
+      runner.lab.services.some(({ name, workload }) => name === worker && workload),
     )
     const faults = [...watched.trial.faults, crash]
     if (job.kind !== 'message' && job.produce.system === 'redis') faults.push(muchLater(worker, at))

@@ -1,13 +1,13 @@
 import { hasProgram } from '../../contract/lab.ts'
 import { quoted } from '../../lib/python-text.ts'
 import { SECOND } from '../../lib/time.ts'
-import { labelOf } from '../explore/hunt/finding-text.ts'
+import { labelOf } from '../search/finding-text.ts'
 import { statusOf, succeeded } from '../explore/sent-requests.ts'
-import { eventsFor, ofKind, type Bench, type Run } from './bench.ts'
+import { eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { countOf, effectsIn, sightingsOf } from './effects.ts'
 import { jobsIn } from './messages.ts'
 import { crashOf, duringFault, linkOf, Plan } from './plan.ts'
-import type { Aim, Breach, Rule } from './rule.ts'
+import type { Aim, RuleViolation, Rule } from './rule.ts'
 import type { Action } from './action.ts'
 import { inTurns, linkName, type Survey } from './survey.ts'
 
@@ -18,9 +18,9 @@ const CATCH_UP = 90 * SECOND
 export const lostWrite: Rule = {
   name: 'lost-write',
 
-  aims: (survey, bench) =>
+  aims: (survey, runner) =>
     inTurns([
-      crashes(survey, bench),
+      crashes(survey, runner),
       ...survey.links.map((link) =>
         link.actions
           .filter((action) => action.isWrite && (action.reads.length > 0 || jobsIn(action.events).length > 0))
@@ -28,18 +28,18 @@ export const lostWrite: Rule = {
             subject: linkName(link),
             async trial() {
               const plan = duringFault(action, link)
-              const sent = (await bench.run(plan.trial(0))).sent.at(-1)
+              const sent = (await runner.run(plan.trial(0))).sent.at(-1)
               return sent && succeeded(sent) ? readBack(plan, action) : null
             },
           })),
       ),
     ]),
 
-  async judge(run, bench) {
+  async judge(run, runner) {
     const write = run.trial.requests.findLastIndex(({ request }) => request.method !== 'GET')
     const sent = run.sent[write]
     if (!sent || !succeeded(sent)) return null
-    const control = await bench.control(run)
+    const control = await runner.control(run)
     // Another status, such as 202 instead of 201, promises something else.
     if (!control.sent[write] || statusOf(control.sent[write]) !== statusOf(sent)) return null
     return unread(write, run, control) ?? unsent(write, run, control)
@@ -53,7 +53,7 @@ function readBack(plan: Plan, { reads }: Action) {
 }
 
 /** Kills each service that has handled a write without passing it on. A restart is slow, so two writes must do. */
-function crashes({ actions, run }: Survey, { lab, scenario }: Bench): Aim[] {
+function crashes({ actions, run }: Survey, { lab, scenario }: TrialRunner): Aim[] {
   return lab.services
     .filter((service) => hasProgram(service) && (scenario.crash?.includes(service.name) ?? true))
     .flatMap(({ name, workload }) =>
@@ -70,7 +70,7 @@ function crashes({ actions, run }: Survey, { lab, scenario }: Bench): Aim[] {
     )
 }
 
-function unread(write: number, run: Run, control: Run): Breach | null {
+function unread(write: number, run: Run, control: Run): RuleViolation | null {
   const lost = sightingsOf(write, run, control).find(({ times, expected }) => times < expected)
   if (!lost) return null
   const { request, text, expected } = lost
@@ -97,7 +97,7 @@ function unread(write: number, run: Run, control: Run): Breach | null {
   }
 }
 
-function unsent(write: number, run: Run, control: Run): Breach | null {
+function unsent(write: number, run: Run, control: Run): RuleViolation | null {
   const { from, to } = linkOf(run.trial)
   const [effects, usual] = [effectsIn(run), effectsIn(control)]
   const job = jobsIn(eventsFor(control, write)).find(({ produce }) => {

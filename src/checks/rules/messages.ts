@@ -1,5 +1,5 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
-import { ofKind } from './bench.ts'
+import { ofKind } from './trial-runner.ts'
 
 type Produce = EventOf<'bus.produce'>
 

@@ -1,7 +1,7 @@
 import { hasProgram } from '../../contract/lab.ts'
 import { quoted } from '../../lib/python-text.ts'
 import { SECOND } from '../../lib/time.ts'
-import { endOfFaults, eventsFor, ofKind, type Bench, type Run } from './bench.ts'
+import { endOfFaults, eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { linkOf, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
 import { callsOn, inTurns, linkName } from './survey.ts'
@@ -18,7 +18,7 @@ const FIRST_LOOK = 35 * SECOND
 export const noTimeout: Rule = {
   name: 'no-timeout',
 
-  aims: ({ links, run }, bench) =>
+  aims: ({ links, run }, runner) =>
     inTurns(
       links.map((link) =>
         link.actions
@@ -28,17 +28,17 @@ export const noTimeout: Rule = {
             async trial() {
               const held = (time: number) =>
                 new Plan().prepare(action).inject({ type: 'hang' }, { to: link.to }, time).send(action).trial(0)
-              return openCall(await bench.run(held(FIRST_LOOK)), link.to, bench) ? held(PATIENCE) : null
+              return openCall(await runner.run(held(FIRST_LOOK)), link.to, runner) ? held(PATIENCE) : null
             },
           })),
       ),
     ),
 
-  async judge(run, bench) {
+  async judge(run, runner) {
     const { to } = linkOf(run.trial)
-    const call = openCall(run, to, bench)
+    const call = openCall(run, to, runner)
     // A stream stays open without any fault.
-    if (!call || openCall(await bench.run({ ...run.trial, faults: [], rest: FIRST_LOOK }), to, bench)) return null
+    if (!call || openCall(await runner.run({ ...run.trial, faults: [], rest: FIRST_LOOK }), to, runner)) return null
     const from = run.serviceOf(call.from)
     const request = run.sent.length - 1
     const link = `from_=${quoted(call.from)}, to=${quoted(call.to)}, since=started`
@@ -53,7 +53,7 @@ export const noTimeout: Rule = {
 }
 
 /** The first call of one of the project's programs for the trial's last request, unless that has given it up. */
-function openCall(run: Run, to: string, { lab }: Bench) {
+function openCall(run: Run, to: string, { lab }: TrialRunner) {
   const over = run.from + (run.trial.faults.length > 0 ? endOfFaults(run.trial) : Infinity)
   const events = eventsFor(run, run.sent.length - 1).filter(({ t }) => t < over)
   const [call, ...retries] = lab.services

@@ -3,9 +3,9 @@ import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { quoted } from '../../lib/python-text.ts'
 import { SECOND } from '../../lib/time.ts'
-import { labelOf } from '../explore/hunt/finding-text.ts'
+import { labelOf } from '../search/finding-text.ts'
 import { bodyOf, statusOf, succeeded, type Sent } from '../explore/sent-requests.ts'
-import type { Run } from './bench.ts'
+import type { Run } from './trial-runner.ts'
 import { countOf, effectsIn } from './effects.ts'
 import { Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
@@ -32,11 +32,11 @@ export const race: Rule = {
         return { subject: action.name, trial: () => plan.send(action, 2).trial(0) }
       }),
 
-  async judge(run, bench) {
+  async judge(run, runner) {
     const request = run.sent.length - 1
     const both = pairOf(run.sent)
     if (!both || (both[0].request.method === 'GET' && both.every(succeeded))) return null
-    const control = await bench.run(oneAfterTheOther(run.trial, both[0]))
+    const control = await runner.run(oneAfterTheOther(run.trial, both[0]))
     const inOrder = pairOf(control.sent)
     if (!inOrder || !succeeded(inOrder[0])) return null
     const label = `Two requests ${labelOf(both[0])} at once`

@@ -2,13 +2,13 @@ import { serverOf } from '../../contract/lab.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
 import { quoted } from '../../lib/python-text.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { labelOf } from '../explore/hunt/finding-text.ts'
+import { labelOf } from '../search/finding-text.ts'
 import { drawSchedule } from '../explore/random-faults.ts'
 import { statusOf, type Sent } from '../explore/sent-requests.ts'
-import { endOfFaults, ofKind, type Bench, type Run } from './bench.ts'
+import { endOfFaults, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
 import { linkOf, OUTAGE, Plan } from './plan.ts'
-import type { Breach, Rule } from './rule.ts'
+import type { RuleViolation, Rule } from './rule.ts'
 import type { Action, Link } from './action.ts'
 import { inTurns, linkName, samplesOf, type Survey } from './survey.ts'
 
@@ -33,7 +33,8 @@ export const recovery: Rule = {
       }),
     ),
 
-  judge: async (run, bench) => (await exited(run, bench)) ?? (await failing(run, bench)) ?? (await deaf(run, bench)),
+  judge: async (run, runner) =>
+    (await exited(run, runner)) ?? (await failing(run, runner)) ?? (await deaf(run, runner)),
 
   simpler: (trial) => (trial.faults.length > 1 ? trial.faults.map((fault) => ({ ...trial, faults: [fault] })) : []),
 }
@@ -73,9 +74,9 @@ export function randomTrial(seed: number, { actions, links }: Survey): Trial | n
 /** Bytes that vanish for good would only show again that a driver has no timeout (E32). */
 const isCommon = (fault: Injected): boolean => fault.kind === 'fault' && fault.command.spec.type !== 'timeout'
 
-async function exited(run: Run, bench: Bench): Promise<Breach | null> {
+async function exited(run: Run, runner: TrialRunner): Promise<RuleViolation | null> {
   const exit = ofKind(run.events, 'process.exit').findLast(({ process }) => !run.running.includes(process))
-  if (!exit || exit.cause === 'limit' || !(await bench.run(idle(run))).running.includes(exit.process)) return null
+  if (!exit || exit.cause === 'limit' || !(await runner.run(idle(run))).running.includes(exit.process)) return null
   const service = run.serviceOf(exit.process)
   return {
     title: `${service} exits when it loses its connection to ${linkOf(run.trial).to}, and nothing restarts it`,
@@ -95,12 +96,12 @@ const idle = ({ trial }: Run): Trial => ({
 
 const isServed = (sent: Sent | undefined): boolean => sent !== undefined && statusOf(sent) > 0 && statusOf(sent) < 500
 
-async function failing(run: Run, bench: Bench): Promise<Breach | null> {
+async function failing(run: Run, runner: TrialRunner): Promise<RuleViolation | null> {
   const over = run.from + endOfFaults(run.trial)
   const late = run.sent.flatMap((sent, request) => (sent && sent.at >= over + QUIET ? [{ sent, request }] : []))
   const failed = late.filter(({ sent }) => !isServed(sent))
   if (failed.length === 0) return null
-  const control = await bench.control(run)
+  const control = await runner.control(run)
   const first = failed.find(({ request }) => isServed(control.sent[request]))
   if (!first) return null
   const { sent, request } = first
@@ -108,7 +109,7 @@ async function failing(run: Run, bench: Bench): Promise<Breach | null> {
   const got = statusOf(sent) === 0 ? 'no response' : `status ${statusOf(sent)}`
   const seconds = Math.floor((sent.at - over) / SECOND)
   const isLasting = failed.length === late.length
-  const isPool = !isLasting && bench.lab.services.some((one) => one.name === to && serverOf(one) === 'postgres')
+  const isPool = !isLasting && runner.lab.services.some((one) => one.name === to && serverOf(one) === 'postgres')
   return {
     title: isLasting
       ? `${from} does not recover from an outage of ${to}: ${seconds} s later, ${labelOf(sent)} still gets ${got}`
@@ -122,7 +123,7 @@ async function failing(run: Run, bench: Bench): Promise<Breach | null> {
 }
 
 /** A consumer that gets no more messages, although they are still being sent. */
-async function deaf(run: Run, bench: Bench): Promise<Breach | null> {
+async function deaf(run: Run, runner: TrialRunner): Promise<RuleViolation | null> {
   const { from, to } = linkOf(run.trial)
   const since = ({ events, from: began }: Run) => events.filter(({ t }) => t >= began + endOfFaults(run.trial))
   const messages = (one: Run) =>
@@ -130,12 +131,12 @@ async function deaf(run: Run, bench: Bench): Promise<Breach | null> {
   const received = (one: Run) =>
     ofKind(messages(one), 'bus.deliver').filter((event) => one.serviceOf(event.to) === from)
   if (messages(run).length === 0 || received(run).length > 0) return null
-  const [usual] = received(await bench.control(run))
-  const channels = ofKind(messages(await bench.control(run)), 'bus.produce').filter(
+  const [usual] = received(await runner.control(run))
+  const channels = ofKind(messages(await runner.control(run)), 'bus.produce').filter(
     ({ message }) => message === usual?.message,
   )
   const waiting = ofKind(messages(run), 'bus.produce').find(({ channel }) => channel === channels[0]?.channel)
-  if (!waiting || received(await bench.run({ ...run.trial, rest: 2 * LONG_QUIET })).length > 0) return null
+  if (!waiting || received(await runner.run({ ...run.trial, rest: 2 * LONG_QUIET })).length > 0) return null
   return {
     title: `${from} never receives another message after it has lost its connection to ${to}`,
     cure: 'reconnect',

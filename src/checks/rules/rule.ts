@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Finding, Trial } from '../../contract/swarm.ts'
-import type { Bench, Run } from './bench.ts'
+import type { TrialRunner, Run } from './trial-runner.ts'
 import type { CureId } from './cures.ts'
 import type { Survey } from './survey.ts'
 
@@ -8,9 +8,9 @@ import type { Survey } from './survey.ts'
 export interface Rule {
   name: Finding['rule']
   /** The most promising first. */
-  aims(survey: Survey, bench: Bench): Aim[]
+  aims(survey: Survey, runner: TrialRunner): Aim[]
   /** Returns null unless the run proves that the rule is broken. It may make further runs to compare with. */
-  judge(run: Run, bench: Bench): Promise<Breach | null>
+  judge(run: Run, runner: TrialRunner): Promise<RuleViolation | null>
   /** Trials to try instead of one that has broken the rule, the simplest first. */
   simpler?(trial: Trial): Trial[]
 }
@@ -24,7 +24,7 @@ export interface Aim {
   trial(): Trial | null | Promise<Trial | null>
 }
 
-export interface Breach {
+export interface RuleViolation {
   /** One plain sentence. */
   title: string
   cure: CureId
@@ -50,7 +50,7 @@ export interface Clue {
   /**
    * `traceback`: where a printed exception was raised. `raised`: where the first exception was, printed or not.
    * `reply`: what was raised or returned last. `call`: where it last called another service. `handler`: the function
-   * that handled the request. `task`: the first function that ran. `event`: the breach's event names the line.
+   * that handled the request. `task`: the first function that ran. `event`: the violation's event names the line.
    * `connect`: where the service connects to a broker.
    */
   line: 'traceback' | 'raised' | 'reply' | 'call' | 'handler' | 'task' | 'event' | 'connect'

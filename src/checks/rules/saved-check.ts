@@ -7,15 +7,15 @@ import { sentIn, statusOf, succeeded, type Sent } from '../explore/sent-requests
 import { setUpRequestsOf } from '../explore/set-up-requests.ts'
 import { warmUpOf } from '../explore/warm-up.ts'
 import { inRound, PLACEHOLDER } from '../explore/workload.ts'
-import type { Bench, Run } from './bench.ts'
-import type { Breach } from './rule.ts'
+import type { TrialRunner, Run } from './trial-runner.ts'
+import type { RuleViolation } from './rule.ts'
 
 /** Stands for a variable while a request is written as Python. A number is valid anywhere in JSON. */
 const STAND_IN = 7_310_559_000
 
-/** [E41] Writes a trial as a pytest check, which fails for as long as the breach is there. */
-export function savedCheck(name: string, breach: Breach, run: Run, { lab, scenario }: Bench): string {
-  const { request, write, assertions } = breach
+/** [E41] Writes a trial as a pytest check, which fails for as long as the violation is there. */
+export function savedCheck(name: string, violation: RuleViolation, run: Run, { lab, scenario }: TrialRunner): string {
+  const { request, write, assertions } = violation
   const last = Math.max(request ?? (write === undefined ? Infinity : -1), write ?? -1)
   const sent = run.sent.filter(
     (one, i): one is Sent => one !== undefined && i <= last && (write === undefined || i <= write || i === request),
@@ -58,7 +58,7 @@ export function savedCheck(name: string, breach: Breach, run: Run, { lab, scenar
   }
   if (request === undefined) wait(Math.ceil((run.schedule.until - now) / SECOND) * SECOND + now)
   const body = [
-    quoted(`Guards against this bug: ${breach.title}`).replace(/^"|"$/g, '"""'),
+    quoted(`Guards against this bug: ${violation.title}`).replace(/^"|"$/g, '"""'),
     ...script.lines,
     '',
     ...assertions,

@@ -1,9 +1,9 @@
 import type { Finding, Recording, SwarmNews, Trial } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
-import { storyOf } from '../explore/hunt/finding-text.ts'
-import { reportWithoutFaults, retry, search, type Deps as HuntDeps, type Search } from '../explore/hunt/search.ts'
+import { storyOf } from '../search/finding-text.ts'
+import { reportWithoutFaults, retry, search, type Deps as SearchDeps, type Search } from '../search/search.ts'
 import { nameOf, statusOf } from '../explore/sent-requests.ts'
-import { Bench, BENCH_SEED, type Run } from './bench.ts'
+import { TrialRunner, TRIAL_SEED, type Run } from './trial-runner.ts'
 import { blocked } from './blocked.ts'
 import { clientError } from './client-error.ts'
 import { CURES } from './cures.ts'
@@ -14,14 +14,14 @@ import { noTimeout } from './no-timeout.ts'
 import { linkOf } from './plan.ts'
 import { race } from './race.ts'
 import { randomTrial, recovery } from './recovery.ts'
-import type { Aim, Breach, Rule } from './rule.ts'
+import type { Aim, RuleViolation, Rule } from './rule.ts'
 import { savedCheck } from './saved-check.ts'
 import { serverError, serverErrorIn, unhandled } from './server-error.ts'
 import { timelineOf } from './timeline.ts'
 import { inTurns, linkName, surveyOf } from './survey.ts'
 import { twice } from './twice.ts'
 
-export interface Deps extends Omit<HuntDeps, 'locate'> {
+export interface Deps extends Omit<SearchDeps, 'locate'> {
   project: Project
 }
 
@@ -32,7 +32,7 @@ const MIN_RUNS = RULES.length
 /** The random trials that follow the aimed ones, in one search. */
 const RANDOM_RUNS = 20
 
-export const withLines = (deps: Deps): HuntDeps => ({
+export const withLines = (deps: Deps): SearchDeps => ({
   ...deps,
   locate: (log, events) => locatePrinted(deps.project, log, events),
 })
@@ -45,13 +45,13 @@ export async function findWhatBreaks(task: Search, deps: Deps, minRuns = MIN_RUN
   const { swarm, scenario, project, tell } = deps
   if (!scenario.general) return search(task, withLines(deps))
   const known = new Set(task.known)
-  const calm = await reportWithoutFaults(BENCH_SEED, known, withLines(deps))
-  if (calm === null) return
+  const baseline = await reportWithoutFaults(TRIAL_SEED, known, withLines(deps))
+  if (baseline === null) return
   tell({ kind: 'phase', phase: 'searching' })
   const until = deps.realNow() + task.ms
-  const bench = new Bench(swarm, project.lab, scenario)
-  const survey = await surveyOf(bench, calm)
-  const aims = inTurns(RULES.map((rule) => rule.aims(survey, bench).map((aim) => ({ rule, ...aim })))).sort(
+  const runner = new TrialRunner(swarm, project.lab, scenario)
+  const survey = await surveyOf(runner, baseline)
+  const aims = inTurns(RULES.map((rule) => rule.aims(survey, runner).map((aim) => ({ rule, ...aim })))).sort(
     (a, b) => Number(b.isSure ?? false) - Number(a.isSure ?? false),
   )
   const last = Math.max(aims.length, task.firstSeed - 1) + RANDOM_RUNS
@@ -62,14 +62,14 @@ export async function findWhatBreaks(task: Search, deps: Deps, minRuns = MIN_RUN
     if (known.has(`${rule.name}: ${aim.subject}`)) continue
     const drawn = aim.trial ? await aim.trial() : randomTrial(seed - aims.length, survey)
     if (drawn === null && !aim.trial) continue
-    const found = drawn && (await simplest(rule, drawn, bench))
+    const found = drawn && (await simplest(rule, drawn, runner))
     const cause = found ? `${rule.name}: ${aim.subject ?? linkName(linkOf(found.run.trial))}` : null
     runs++
     const faults = (drawn?.faults ?? []).map((fault) => (fault.kind === 'crash' ? 'crash' : fault.command.spec.type))
     tell({ kind: 'ran', seed, faults, cause, rule: rule.name, aimsLeft: Math.max(0, aims.length - seed) })
     if (!found || known.has(cause!)) continue
     known.add(cause!)
-    tell({ kind: 'found', finding: await findingOf(cause!, rule, found, bench, project), isShortest: true })
+    tell({ kind: 'found', finding: await findingOf(cause!, rule, found, runner, project), isShortest: true })
   }
 }
 
@@ -78,12 +78,12 @@ export async function tryAgain(finding: Finding, deps: Deps): Promise<void> {
   const rule = finding.trial.rest === undefined ? undefined : RULES.find(({ name }) => name === finding.rule)
   const { broken } = await deps.swarm.withoutFaults(finding.seed)
   if (!rule || broken.some((one) => one.rule === 'stopped')) return retry(finding, withLines(deps))
-  const bench = new Bench(deps.swarm, deps.project.lab, deps.scenario)
-  const run = await bench.run(finding.trial)
-  const breach = await rule.judge(run, bench)
-  const again = breach
-    ? await findingOf(finding.cause, rule, { run, breach }, bench, deps.project)
-    : await failureWithoutFaults(run, bench, deps.project)
+  const runner = new TrialRunner(deps.swarm, deps.project.lab, deps.scenario)
+  const run = await runner.run(finding.trial)
+  const violation = await rule.judge(run, runner)
+  const again = violation
+    ? await findingOf(finding.cause, rule, { run, violation }, runner, deps.project)
+    : await failureWithoutFaults(run, runner, deps.project)
   const outcome = run.sent.find((sent) => sent?.id === finding.request)?.outcome
   const news: SwarmNews = again
     ? { kind: 'failed-again', finding: again }
@@ -92,43 +92,47 @@ export async function tryAgain(finding: Finding, deps: Deps): Promise<void> {
 }
 
 /** A request that an edit has broken never meets the fault, which must not pass for a cure. */
-async function failureWithoutFaults({ trial }: Run, bench: Bench, project: Project): Promise<Finding | null> {
-  const calm = { ...trial, faults: [], rest: 0 }
-  const { sent } = await bench.run(calm)
+async function failureWithoutFaults({ trial }: Run, runner: TrialRunner, project: Project): Promise<Finding | null> {
+  const baseline = { ...trial, faults: [], rest: 0 }
+  const { sent } = await runner.run(baseline)
   if (sent.length > 0 && !sent.some(Boolean))
     throw new Error('a request that this run depends on, such as the login, no longer succeeds')
   const failing = sent.findIndex((one) => one && statusOf(one) === 500 && one.of?.step.status !== 500)
   if (failing < 0) return null
-  const run = await bench.run({ ...calm, requests: calm.requests.slice(0, failing + 1) })
+  const run = await runner.run({ ...baseline, requests: baseline.requests.slice(0, failing + 1) })
   const last = run.sent[failing]
   if (!last || statusOf(last) !== 500) return null
   const cause = `${serverError.name}: ${nameOf(last)}`
-  return findingOf(cause, serverError, { run, breach: serverErrorIn(run) }, bench, project)
+  return findingOf(cause, serverError, { run, violation: serverErrorIn(run) }, runner, project)
 }
 
-async function simplest(rule: Rule, trial: Trial, bench: Bench): Promise<{ run: Run; breach: Breach } | null> {
-  const run = await bench.run(trial)
+async function simplest(
+  rule: Rule,
+  trial: Trial,
+  runner: TrialRunner,
+): Promise<{ run: Run; violation: RuleViolation } | null> {
+  const run = await runner.run(trial)
   // A run that has reached a limit of the lab proves nothing.
-  const breach = run.events.some(({ kind }) => kind === 'run.end') ? null : await rule.judge(run, bench)
-  if (!breach) return null
+  const violation = run.events.some(({ kind }) => kind === 'run.end') ? null : await rule.judge(run, runner)
+  if (!violation) return null
   for (const simpler of rule.simpler?.(trial) ?? []) {
     if (JSON.stringify(simpler) === JSON.stringify(trial)) continue
-    const found = await simplest(rule, simpler, bench)
+    const found = await simplest(rule, simpler, runner)
     if (found) return found
   }
-  return { run, breach }
+  return { run, violation }
 }
 
 async function findingOf(
   cause: string,
   rule: Rule,
-  { run, breach }: { run: Run; breach: Breach },
-  bench: Bench,
+  { run, violation }: { run: Run; violation: RuleViolation },
+  runner: TrialRunner,
   project: Project,
 ): Promise<Finding> {
   const { trial } = run
-  const shown = breach.write ?? breach.clue.request ?? breach.request
-  const request = breach.request === undefined ? undefined : run.sent[breach.request]?.id
+  const shown = violation.write ?? violation.clue.request ?? violation.request
+  const request = violation.request === undefined ? undefined : run.sent[violation.request]?.id
   const name = cause
     .toLowerCase()
     .replaceAll(/https?:\/\/|[^a-z\d]+/g, '_')
@@ -143,22 +147,22 @@ async function findingOf(
   return {
     cause,
     rule: rule.name,
-    title: breach.title,
+    title: violation.title,
     story: storyOf({ faults: trial.faults, requests }, trial.requests[shown ?? -1]?.at),
-    seed: BENCH_SEED,
+    seed: TRIAL_SEED,
     drawn: trial.faults,
     trial,
     ...(request && { request }),
-    recording: recordingOf(run, breach.event),
-    steps: timelineOf(run, breach),
-    ...CURES[breach.cure],
-    ...(await locate(project, breach, run, bench)),
-    check: { name, text: savedCheck(name, breach, run, bench) },
+    recording: recordingOf(run, violation.event),
+    steps: timelineOf(run, violation),
+    ...CURES[violation.cure],
+    ...(await locate(project, violation, run, runner)),
+    check: { name, text: savedCheck(name, violation, run, runner) },
   }
 }
 
 /** What fails to happen shows only in the whole run. A wrong response needs nothing that comes after it. */
-function recordingOf({ schedule }: Run, { seq, t, kind }: Breach['event']): Recording {
+function recordingOf({ schedule }: Run, { seq, t, kind }: RuleViolation['event']): Recording {
   const until = kind === 'http.response' ? Math.min(schedule.until, t + SECOND / 2) : schedule.until
   return {
     seed: schedule.seed,

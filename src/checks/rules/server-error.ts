@@ -1,9 +1,9 @@
-import { labelOf } from '../explore/hunt/finding-text.ts'
+import { labelOf } from '../search/finding-text.ts'
 import { bodyOf, statusOf, succeeded } from '../explore/sent-requests.ts'
 import { tracebacksIn } from '../grade/cause/printed-tracebacks.ts'
-import { eventsFor, ofKind, type Run } from './bench.ts'
+import { eventsFor, ofKind, type Run } from './trial-runner.ts'
 import { duringFault, linkOf, Plan } from './plan.ts'
-import type { Breach, Rule } from './rule.ts'
+import type { RuleViolation, Rule } from './rule.ts'
 import { samplesOf } from './survey.ts'
 
 /** What a missing set-up step, a missing setting or a gap in the lab raises. The code is not to blame for these. */
@@ -55,7 +55,7 @@ export const serverError: Rule = {
 }
 
 /** Describes the status 500 of a run's last request. */
-export function serverErrorIn(run: Run): Breach {
+export function serverErrorIn(run: Run): RuleViolation {
   const request = run.sent.length - 1
   const [sent, before] = [run.sent[request]!, run.sent[request - 1]]
   const isRepeat = before !== undefined && succeeded(before) && labelOf(before) === labelOf(sent)

@@ -7,7 +7,7 @@ import type { Played } from '../explore/play-scenario.ts'
 import { distinct, wordsOf } from '../explore/scenario.ts'
 import { nameOf, sentIn, statusOf, succeeded, type Sent } from '../explore/sent-requests.ts'
 import type { Action, Link } from './action.ts'
-import { eventsFor, ofKind, stepsOf, type Bench, type Run } from './bench.ts'
+import { eventsFor, ofKind, stepsOf, type TrialRunner, type Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
 import { Plan } from './plan.ts'
 
@@ -28,16 +28,16 @@ const TELEMETRY = /^(prometheus|alertmanager|jaeger|grafana|otel-.*)$/
 export const linkName = ({ from, to }: Link): string => `${from} → ${to}`
 
 /** [E30] Sends each kind of request once, on its own, and notes which links it uses. */
-export async function surveyOf(bench: Bench, calm: Played): Promise<Survey> {
-  const all = actionsOf(bench, calm, sentIn((await bench.run(new Plan().trial(0))).log))
+export async function surveyOf(runner: TrialRunner, baseline: Played): Promise<Survey> {
+  const all = actionsOf(runner, baseline, sentIn((await runner.run(new Plan().trial(0))).log))
   const plan = new Plan()
   for (const action of all) plan.send(action).wait(SECOND)
-  const run = await bench.run(plan.trial(SECOND))
+  const run = await runner.run(plan.trial(SECOND))
   for (const [i, action] of all.entries()) {
     const sent = run.sent[i]
     action.status = sent ? statusOf(sent) : 0
     action.events = eventsFor(run, i)
-    action.links = linksIn(action.events, run, bench.lab)
+    action.links = linksIn(action.events, run, runner.lab)
     const earlier = all.slice(0, i).filter((other) => other.isWrite && other.status > 0 && other.status < 400)
     action.needs = earlier.filter((other) => {
       if (action.of === undefined) return other.of === undefined
@@ -48,12 +48,12 @@ export async function surveyOf(bench: Bench, calm: Played): Promise<Survey> {
     })
   }
   const actions = all.filter((_, i) => run.sent[i] !== undefined && succeeded(run.sent[i]))
-  const steps = stepsOf(bench.scenario)
+  const steps = stepsOf(runner.scenario)
   for (const write of actions.filter(({ isWrite }) => isWrite)) {
     const names = write.of && steps[write.of.step]!.readBy.map(({ endpoint }) => endpoint)
     write.reads = actions.filter((read) => !read.isWrite && (names?.includes(read.name) ?? read.of === undefined))
   }
-  const links = linksIn(run.log, run, bench.lab).map((link) => ({
+  const links = linksIn(run.log, run, runner.lab).map((link) => ({
     ...link,
     actions: actions.filter((action) => action.links.some((one) => linkName(one) === linkName(link))),
   }))
@@ -63,12 +63,12 @@ export async function surveyOf(bench: Bench, calm: Played): Promise<Survey> {
 const usesOf = (sent: Sent): Sent[] => (sent.of?.uses ?? []).flatMap((used) => [used, ...usesOf(used)])
 
 /** The requests of a round, the writes that only the set-up has, such as signing up, and the aimed steps. */
-function actionsOf({ scenario }: Bench, calm: Played, setUp: Sent[]): Action[] {
+function actionsOf({ scenario }: TrialRunner, baseline: Played, setUp: Sent[]): Action[] {
   const steps = stepsOf(scenario)
   const inRound = scenario.workload?.steps.length ?? 0
   const firstAimed = inRound + (scenario.workload?.setup.length ?? 0)
   const written = distinct(scenario.requests.filter(({ of }) => of === undefined).map(({ request }) => request))
-  const byName = groupBy([...calm.during, ...calm.after], nameOf)
+  const byName = groupBy([...baseline.during, ...baseline.after], nameOf)
   const took = ({ at, outcome }: Sent): Ns => (outcome?.t ?? Infinity) - at
   const actionOf = (name: string, planned: Omit<PlannedRequest, 'at'>, before: Sent[]): Action => {
     const takes = Math.ceil(Math.max(0, ...before.map(took)) / MS) * MS
@@ -79,7 +79,7 @@ function actionsOf({ scenario }: Bench, calm: Played, setUp: Sent[]): Action[] {
     ...written.map((request) => {
       const name = wordsOf(request)
       // A request with `{n}` in its address has another name each time.
-      return actionOf(name, { request }, byName.get(name) ?? calm.during.filter(({ of }) => of === undefined))
+      return actionOf(name, { request }, byName.get(name) ?? baseline.during.filter(({ of }) => of === undefined))
     }),
     ...steps.flatMap(({ request, endpoint, role }, step) => {
       const isNew = steps.findIndex((other) => other.endpoint === endpoint) === step

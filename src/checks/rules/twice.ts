@@ -3,12 +3,12 @@ import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { quoted } from '../../lib/python-text.ts'
 import { SECOND } from '../../lib/time.ts'
-import { labelOf } from '../explore/hunt/finding-text.ts'
-import { eventsFor, ofKind, type Run } from './bench.ts'
+import { labelOf } from '../search/finding-text.ts'
+import { eventsFor, ofKind, type Run } from './trial-runner.ts'
 import { countOf, effectsIn, sightingsOf } from './effects.ts'
 import { jobsIn, type Job } from './messages.ts'
 import { linkOf, Plan } from './plan.ts'
-import type { Aim, Breach, Rule } from './rule.ts'
+import type { Aim, RuleViolation, Rule } from './rule.ts'
 import type { Action } from './action.ts'
 import { callsOn, inTurns, linkName, type Survey } from './survey.ts'
 
@@ -21,7 +21,7 @@ export const twice: Rule = {
 
   aims: (survey) => inTurns([lostResponses(survey), redeliveries(survey)]),
 
-  async judge(run, bench) {
+  async judge(run, runner) {
     const write = run.trial.requests.findLastIndex(({ at }) => at === run.trial.faults[0]?.at)
     const sent = run.sent[write]
     if (!sent) return null
@@ -30,7 +30,7 @@ export const twice: Rule = {
     const posts = (one: Run) => callsOn(link, eventsFor(one, write), one).filter(({ method }) => method !== 'GET')
     const isRetry = link.from !== ''
     if (isRetry ? posts(run).length < 2 : !again) return null
-    const control = await bench.control(run)
+    const control = await runner.control(run)
     if (isRetry && posts(run).length <= posts(control).length) return null
     const proof =
       repeatedWrite(run, control) ??
@@ -84,7 +84,7 @@ const isAtLeastOnce = ({ kind, delivery }: Job, events: LabEvent[]): boolean =>
   delivery.queue !== '' &&
   !ofKind(events, 'bus.ack').some((ack) => ack.message === delivery.message && ack.t === delivery.t)
 
-type Proof = Pick<Breach, 'event' | 'assertions' | 'request'>
+type Proof = Pick<RuleViolation, 'event' | 'assertions' | 'request'>
 
 /** A table that a duplicate leaves a row in, besides the one that it rightly leaves alone, is a log of attempts. */
 function repeatedWrite(run: Run, control: Run): Proof | null {

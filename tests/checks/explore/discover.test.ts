@@ -13,28 +13,28 @@ const REACHED = ['reached 201 POST api/items', 'reached 200 GET api/items', 'rea
 
 describe('[E20] a workload', () => {
   it('creates before it reads, deletes nothing, and reads each write back', async () => {
-    const { lines, calm, broken, sources } = await discover({ api: describing(ITEMS, items) })
+    const { lines, baseline, broken, sources } = await discover({ api: describing(ITEMS, items) })
     expect(lines).toEqual([...REACHED, 'skipped 0 DELETE api/items/{item_id}'])
     expect([broken, sources]).toEqual([[], ['openapi']])
-    const writes = calm.during.filter(({ request }) => request.method === 'POST')
-    expect(calm.during).toHaveLength(20)
+    const writes = baseline.during.filter(({ request }) => request.method === 'POST')
+    expect(baseline.during).toHaveLength(20)
     expect(new Set(writes.map(markOf)).size).toBe(7)
-    expect(calm.readBacks).toHaveLength(14)
-    for (const { write, read } of calm.readBacks!) expect(bodyOf(read)).toContain(markOf(write))
+    expect(baseline.readBacks).toHaveLength(14)
+    for (const { write, read } of baseline.readBacks!) expect(bodyOf(read)).toContain(markOf(write))
   })
 
   it('for aimed runs, deletes last, and only what it has created', async () => {
     const api = describing({ ...ITEMS, '/shelves/{shelf_id}': { delete: {} } }, (asked, store) =>
       asked.line === 'DELETE /items/700' ? [200, {}] : items(asked, store),
     )
-    const { lines, scenario, calm } = await discover({ api }, { scenario: { general: true } })
+    const { lines, scenario, baseline } = await discover({ api }, { scenario: { general: true } })
     expect(lines).toEqual([
       ...REACHED,
       'reached 200 DELETE api/items/{item_id}',
       'skipped 0 DELETE api/shelves/{shelf_id}',
     ])
     expect(scenario.workload!.aimed).toMatchObject([{ role: 'delete' }])
-    expect(calm.during.filter(({ request }) => request.method === 'DELETE')).toEqual([])
+    expect(baseline.during.filter(({ request }) => request.method === 'DELETE')).toEqual([])
   })
 
   it('keeps every request that gets 500, also for an id that it has made up', async () => {
@@ -186,9 +186,9 @@ describe('[E22] a workload signs in', () => {
   })
 
   it('with a given header instead', async () => {
-    const { calm } = await discover({ api: bearer }, { scenario: { headers: [['Authorization', 'Bearer a.b']] } })
-    expect(calm.during.filter((sent) => statusOf(sent) >= 400)).toEqual([])
-    expect(calm.during.filter(({ request }) => request.url.endsWith('/items'))).not.toEqual([])
+    const { baseline } = await discover({ api: bearer }, { scenario: { headers: [['Authorization', 'Bearer a.b']] } })
+    expect(baseline.during.filter((sent) => statusOf(sent) >= 400)).toEqual([])
+    expect(baseline.during.filter(({ request }) => request.url.endsWith('/items'))).not.toEqual([])
   })
 })
 
@@ -207,7 +207,7 @@ describe('[E23] a set-up request', () => {
   it('is not repeated for a saved check, nor are the values that an earlier search has made up', async () => {
     const scenario = { setup: setup('/createdb') }
     const first = await discover({ api }, { scenario })
-    const write = first.calm.during.find(({ request }) => request.method === 'POST')!.request
+    const write = first.baseline.during.find(({ request }) => request.method === 'POST')!.request
     const second = await discover({ api }, { scenario, checks: [...scenario.setup, write] })
     expect(second.scenario).toEqual(first.scenario)
   })

@@ -61,12 +61,12 @@ export async function discover(
   })
   const plan = await planner.plan(0, { ...DEFAULT_SCENARIO, ...scenario }, { sent: [], checks })
   const swarm = new Swarm({ lab: theLab, scenario: plan.scenario, boot: planner.boot })
-  const { calm, broken, reach } = await swarm.withoutFaults(1)
+  const { baseline, broken, reach } = await swarm.withoutFaults(1)
   const lines = [...reach, ...plan.reach].map(
     ({ result, status, endpoint }) =>
       `${result} ${status} ${endpoint.replace(/http:..|:8000/g, '').replace(':8000', '')}`,
   )
-  return { ...plan, swarm, calm: calm!, broken, lines }
+  return { ...plan, swarm, baseline: baseline!, broken, lines }
 }
 
 /** An operation whose JSON body requires these fields. */

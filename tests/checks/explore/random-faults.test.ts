@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { faultScopeSchema, faultSpecSchema } from '../../../src/contract/faults.ts'
 import { drawSchedule, shorter, type Targets } from '../../../src/checks/explore/random-faults.ts'
 import { describe as inWords, type Injected } from '../../../src/checks/explore/schedule.ts'
-import { leaveOut, makeSmaller } from '../../../src/checks/explore/shrink.ts'
+import { removeParts, makeSmaller } from '../../../src/checks/explore/shrink.ts'
 
 const TARGETS: Targets = {
   links: [
@@ -103,15 +103,15 @@ describe('the search for the shortest schedule', () => {
       async (parts: number[]): Promise<boolean> =>
         wanted.every((one) => parts.includes(one))
     const parts = [1, 2, 3, 4, 5, 6, 7, 8]
-    expect(await leaveOut(parts, needs([3]), plenty())).toEqual([3])
-    expect(await leaveOut(parts, needs([2, 7]), plenty())).toEqual([2, 7])
-    expect(await leaveOut(parts, needs([]), plenty())).toEqual([])
-    expect(await leaveOut(parts, needs(parts), plenty())).toEqual(parts)
+    expect(await removeParts(parts, needs([3]), plenty())).toEqual([3])
+    expect(await removeParts(parts, needs([2, 7]), plenty())).toEqual([2, 7])
+    expect(await removeParts(parts, needs([]), plenty())).toEqual([])
+    expect(await removeParts(parts, needs(parts), plenty())).toEqual(parts)
   })
 
   it('[E3] stops where its budget ends', async () => {
     let played = 0
-    await leaveOut(
+    await removeParts(
       [1, 2, 3, 4, 5, 6],
       async () => {
         played++

@@ -13,7 +13,7 @@ import type { Swarm } from '../explore/swarm.ts'
 import { Flow } from '../explore/workload.ts'
 
 /** All trials share the world of this seed, so the lab starts only once. */
-export const BENCH_SEED = 1
+export const TRIAL_SEED = 1
 /** A server prints an exception only after it has responded. */
 const LAST_WORDS = 50 * MS
 
@@ -34,7 +34,7 @@ export interface Run {
 }
 
 /** Runs trials on a started lab. A trial always goes the same way, so each is run only once. */
-export class Bench {
+export class TrialRunner {
   readonly lab: Lab
   readonly scenario: Scenario
   readonly #swarm: Swarm
@@ -59,7 +59,7 @@ export class Bench {
 
   /** Runs a trial whose programs report what they do (SPEC G40). */
   async observe(trial: Trial, observer: ((observed: Observed) => void) | undefined): Promise<Run> {
-    const world = await this.#swarm.atStart(BENCH_SEED)
+    const world = await this.#swarm.atStart(TRIAL_SEED)
     const { workload = { setup: [], steps: [] } } = this.scenario
     const [from, start] = [world.now, world.log.events.length]
     const [client, flow] = [new SentRequests(world), new Flow(workload, world)]

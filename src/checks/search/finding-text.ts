@@ -1,10 +1,10 @@
-import type { FaultSpec } from '../../../contract/faults.ts'
-import type { Trial, Violation } from '../../../contract/swarm.ts'
-import { MS, SECOND, type Ns } from '../../../lib/time.ts'
-import { lasts } from '../random-faults.ts'
-import { wordsOf } from '../scenario.ts'
-import type { Injected } from '../schedule.ts'
-import { nameOf, type Sent } from '../sent-requests.ts'
+import type { FaultSpec } from '../../contract/faults.ts'
+import type { Trial, Violation } from '../../contract/swarm.ts'
+import { MS, SECOND, type Ns } from '../../lib/time.ts'
+import { lasts } from '../explore/random-faults.ts'
+import { wordsOf } from '../explore/scenario.ts'
+import type { Injected } from '../explore/schedule.ts'
+import { nameOf, type Sent } from '../explore/sent-requests.ts'
 
 /** In ms, as in a fault. */
 const DAY = 86_400_000

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { aimCrash } from '../../../src/checks/explore/hunt/aim-crash.ts'
-import { storyOf } from '../../../src/checks/explore/hunt/finding-text.ts'
+import { aimCrash } from '../../../src/checks/search/aim-crash.ts'
+import { storyOf } from '../../../src/checks/search/finding-text.ts'
 import type { Played } from '../../../src/checks/explore/play-scenario.ts'
 import type { Injected } from '../../../src/contract/swarm.ts'
 import { MS } from '../../../src/lib/time.ts'
@@ -30,10 +30,10 @@ it('[PG19] a crash is aimed at the handling of a request that writes', () => {
     at: at * MS,
     outcome: { kind: 'http.response', t: (at + 3) * MS },
   })
-  const calm = { from: 1000 * MS, during: [sent('POST', 1000), sent('POST', 1500), sent('GET', 2000)] } as Played
+  const baseline = { from: 1000 * MS, during: [sent('POST', 1000), sent('POST', 1500), sent('GET', 2000)] } as Played
   const crash: Injected = { at: 1200 * MS, kind: 'crash', id: 'a', process: 'api', restartAfter: MS }
-  const times = [1, 2, 3, 4].map((seed) => aimCrash(seed, [crash], calm)![0]!.at / MS)
+  const times = [1, 2, 3, 4].map((seed) => aimCrash(seed, [crash], baseline)![0]!.at / MS)
   expect(times.filter((at) => at >= 500 && at <= 503)).toHaveLength(4)
   expect(new Set(times).size).toBe(4)
-  expect(aimCrash(1, [], calm)).toBeNull()
+  expect(aimCrash(1, [], baseline)).toBeNull()
 })

@@ -1,13 +1,13 @@
-import type { LabEvent } from '../../../contract/events.ts'
-import type { Finding, Recording, SwarmNews, SwarmTask, Trial } from '../../../contract/swarm.ts'
-import { SECOND } from '../../../lib/time.ts'
-import type { Played } from '../play-scenario.ts'
-import { lasts } from '../random-faults.ts'
-import type { Scenario } from '../scenario.ts'
-import type { Injected } from '../schedule.ts'
-import { leaveOut } from '../shrink.ts'
-import type { Swarm } from '../swarm.ts'
-import { signatureOf, type Violation } from '../violation.ts'
+import type { LabEvent } from '../../contract/events.ts'
+import type { Finding, Recording, SwarmNews, SwarmTask, Trial } from '../../contract/swarm.ts'
+import { SECOND } from '../../lib/time.ts'
+import type { Played } from '../explore/play-scenario.ts'
+import { lasts } from '../explore/random-faults.ts'
+import type { Scenario } from '../explore/scenario.ts'
+import type { Injected } from '../explore/schedule.ts'
+import { removeParts } from '../explore/shrink.ts'
+import type { Swarm } from '../explore/swarm.ts'
+import { signatureOf, type Violation } from '../explore/violation.ts'
 import { aimCrash } from './aim-crash.ts'
 import { storyOf, titleOf } from './finding-text.ts'
 
@@ -59,15 +59,15 @@ async function report(
 
 /** Reports what fails without any fault. Returns that run, unless the lab does not start or stops by itself. */
 export async function reportWithoutFaults(seed: number, known: Set<string>, deps: Deps): Promise<Played | null> {
-  const { calm, broken } = await deps.swarm.withoutFaults(seed)
+  const { baseline, broken } = await deps.swarm.withoutFaults(seed)
   for (const violation of broken) await report({ seed, drawn: [] }, violation, known, deps)
-  return broken.some(({ rule }) => rule === 'stopped') ? null : calm
+  return broken.some(({ rule }) => rule === 'stopped') ? null : baseline
 }
 
 /** Describes the first violation of a seed that fails with these faults. */
 export async function describeSeed(seed: number, faults: Injected[], deps: Deps): Promise<Finding> {
-  const { calm, broken } = await deps.swarm.withoutFaults(seed)
-  const violation = (calm === null ? broken : (await deps.swarm.replay(seed, faults)).broken)[0]!
+  const { baseline, broken } = await deps.swarm.withoutFaults(seed)
+  const violation = (baseline === null ? broken : (await deps.swarm.replay(seed, faults)).broken)[0]!
   const hunt = new Hunt(deps, { seed, drawn: faults, cause: causeOf(violation) })
   return hunt.findingOf(violation, hunt.whole)
 }
@@ -80,8 +80,8 @@ export async function search(task: Search, deps: Deps): Promise<void> {
   let runs = 0
 
   for (let seed = task.firstSeed; runs < task.runs && (runs < MIN_RUNS || deps.realNow() < until!); seed++) {
-    const calm = await reportWithoutFaults(seed, known, deps)
-    if (calm === null) return
+    const baseline = await reportWithoutFaults(seed, known, deps)
+    if (baseline === null) return
     const { broken: anyway } = await swarm.withoutFaults(seed)
     if (until === undefined) tell({ kind: 'phase', phase: 'searching' })
     until ??= deps.realNow() + task.ms
@@ -95,7 +95,7 @@ export async function search(task: Search, deps: Deps): Promise<void> {
     }
     const { injected, broken } = await swarm.run(seed)
     await judge(injected, broken)
-    const aimed = runs < task.runs ? aimCrash(seed, injected, calm) : null
+    const aimed = runs < task.runs ? aimCrash(seed, injected, baseline) : null
     if (aimed !== null) await judge(aimed, await swarm.attempt(seed, aimed, scenario.requests))
   }
 }
@@ -148,7 +148,7 @@ class Hunt {
     const { seed, drawn } = this.#quarry
     const fails = async (trial: Trial): Promise<boolean> => this.sameIn(await this.attempt(trial)) !== undefined
     const faults = await this.#swarm.shrink({ seed, hash: '', broken: [violation], injected: drawn })
-    const requests = await leaveOut(this.whole.requests, (fewer) => fails({ faults, requests: fewer }), {
+    const requests = await removeParts(this.whole.requests, (fewer) => fails({ faults, requests: fewer }), {
       left: MAX_REPLAYS,
     })
     const few = { faults, requests }
