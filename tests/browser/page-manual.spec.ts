@@ -22,6 +22,10 @@ test('[K23] a reader opens the manual, searches it, and comes back to the result
   await page.goBack()
   await expect(searchField(page)).toHaveValue('--no-solutions')
 
+  await searchField(page).fill('gradescope xylophone')
+  await expect(page.getByRole('main').getByRole('status')).toContainText('These come closest')
+  await expect(page.getByRole('main').getByRole('link').first()).toHaveText(/^Autograders/)
+
   await searchField(page).fill('<b>100% #?/')
   await page.keyboard.press('Home')
   await page.keyboard.type('ab')

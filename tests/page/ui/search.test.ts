@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findInTexts, respelt } from '../../../src/page/ui/course/search/search-lesson-text.ts'
+import { findClosest, findInTexts, respelt } from '../../../src/page/ui/course/search/search-lesson-text.ts'
 
 const texts = [
   {
@@ -39,4 +39,17 @@ it('[K3] a misspelt search stands for the most similar words of the texts', () =
     '',
     '',
   ])
+})
+
+it('a search that no section matches in full finds those with most of its words, the rarest first', () => {
+  const section = (id: string, text: string) => ({ id, title: '', text })
+  const sections = [
+    section('common', 'the lab in a browser'),
+    section('rare', 'an iPad in a browser'),
+    section('one word', 'the lab'),
+    section('none', 'a school'),
+  ]
+  const find = (typed: string) => findClosest([{ lesson: 'a', sections }], typed).map((hit) => hit.section)
+  expect(find('lab ipad browser requirements')).toEqual(['rare', 'common'])
+  expect(find('nothing alike')).toEqual([])
 })

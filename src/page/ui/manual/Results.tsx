@@ -1,7 +1,7 @@
 import { useDeferredValue, useEffect, useMemo } from 'react'
 import manual from 'virtual:manual'
 import { plural } from '../../../lib/plural.ts'
-import { findInTexts, respelt } from '../course/search/search-lesson-text.ts'
+import { findClosest, findInTexts, respelt } from '../course/search/search-lesson-text.ts'
 import { useTitle } from '../common/use-title.ts'
 import { atHeading } from '../../../lib/manual.ts'
 import styles from './Manual.module.css'
@@ -29,6 +29,8 @@ function search(texts: ReturnType<typeof searchTexts>, query: string) {
     const count = `${hits.length === MOST ? 'The first ' : ''}${plural(hits.length, 'result')}`
     if (hits.length > 0) return { hits, summary: `${count} for “${words}”` }
   }
+  const hits = findClosest(texts, query)
+  if (hits.length > 0) return { hits, summary: `No section has every word of “${query}”. These come closest.` }
   return { hits: [], summary: `No results for “${query}”. Try fewer words, or other ones.` }
 }
 

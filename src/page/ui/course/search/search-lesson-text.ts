@@ -18,14 +18,8 @@ const AROUND = 40
  * come first.
  */
 export function findInTexts(texts: readonly LessonSearchText[], typed: string, most = MAX_HITS): Hit[] {
-  const words = typed
-    .toLowerCase()
-    .split(/\s+/)
-    .filter((word) => word !== '')
-  if (words.join('').length < 3) return []
-  const starts = words.map(
-    (word) => new RegExp(`(?<![\\p{L}\\p{N}])${word.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`)}`, 'iu'),
-  )
+  const starts = toPatterns(typed)
+  if (starts.length === 0) return []
   const found = texts.flatMap(({ lesson, sections }) =>
     sections.flatMap(({ id, title, text }) => {
       if (!starts.every((start) => start.test(text) || start.test(title))) return []
@@ -42,16 +36,51 @@ export function findInTexts(texts: readonly LessonSearchText[], typed: string, m
     .map(({ hit }) => hit)
 }
 
+/**
+ * Returns the sections that contain at least half of the typed words, for a search that no section matches in full.
+ * Rare words count for more than common ones, and double in a title.
+ */
+export function findClosest(texts: readonly LessonSearchText[], typed: string, most = MAX_HITS): Hit[] {
+  const starts = toPatterns(typed)
+  const matches = texts.flatMap(({ lesson, sections }) =>
+    sections.map((section) => ({
+      lesson,
+      ...section,
+      matched: starts.filter((start) => start.test(section.text) || start.test(section.title)),
+    })),
+  )
+  const weights = new Map(
+    starts.map((start) => [
+      start,
+      Math.log(matches.length / matches.filter((one) => one.matched.includes(start)).length),
+    ]),
+  )
+  const score = ({ matched, title }: (typeof matches)[number]): number =>
+    matched.reduce((sum, start) => sum + weights.get(start)! * (start.test(title) ? 2 : 1), 0)
+  return matches
+    .filter(({ matched }) => matched.length > 0 && matched.length >= starts.length / 2)
+    .toSorted((a, b) => score(b) - score(a))
+    .slice(0, most)
+    .map(({ lesson, id, title, text, matched }) => ({ lesson, section: id, title, snippet: snippetOf(text, matched) }))
+}
+
+const splitWords = (typed: string): string[] => typed.toLowerCase().match(/\S+/g) ?? []
+
+/** Returns a pattern for each typed word, which matches the start of a word; none for fewer than three letters. */
+function toPatterns(typed: string): RegExp[] {
+  const words = splitWords(typed)
+  if (words.join('').length < 3) return []
+  return words.map(
+    (word) => new RegExp(`(?<![\\p{L}\\p{N}])${word.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`)}`, 'iu'),
+  )
+}
+
 /** Replaces each typed word that no text contains by the most similar word; returns '' if a word resembles none. */
 export function respelt(texts: readonly LessonSearchText[], typed: string): string {
   const known = wordsOf(texts)
-  const words = typed
-    .toLowerCase()
-    .split(/\s+/)
-    .filter((word) => word !== '')
-    .map((word) =>
-      known.some((one) => one.startsWith(word)) ? word : word.length < SHORTEST ? null : nearest(word, known),
-    )
+  const words = splitWords(typed).map((word) =>
+    known.some((one) => one.startsWith(word)) ? word : word.length < SHORTEST ? null : nearest(word, known),
+  )
   return words.includes(null) ? '' : words.join(' ')
 }
 
