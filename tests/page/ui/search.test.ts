@@ -53,3 +53,8 @@ it('a search that no section matches in full finds those with most of its words,
   expect(find('lab ipad browser requirements')).toEqual(['rare', 'common'])
   expect(find('nothing alike')).toEqual([])
 })
+
+it('two characters are enough for a name such as k6, but not for a word', () => {
+  const texts = [{ lesson: 'a', sections: [{ id: 'load', title: 'Load tests', text: 'Run k6.' }] }]
+  expect(['k6', 'ru'].map((typed) => findInTexts(texts, typed).length)).toEqual([1, 0])
+})

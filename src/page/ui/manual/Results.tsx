@@ -1,7 +1,7 @@
 import { useDeferredValue, useEffect, useMemo } from 'react'
 import manual from 'virtual:manual'
 import { plural } from '../../../lib/plural.ts'
-import { findClosest, findInTexts, respelt } from '../course/search/search-lesson-text.ts'
+import { findClosest, findInTexts, isLongEnough, respelt } from '../course/search/search-lesson-text.ts'
 import { useTitle } from '../common/use-title.ts'
 import { atHeading } from '../../../lib/manual.ts'
 import styles from './Manual.module.css'
@@ -22,7 +22,7 @@ const searchTexts = () =>
   }))
 
 function search(texts: ReturnType<typeof searchTexts>, query: string) {
-  if (query.replace(/\s/g, '').length < 3) return { hits: [], summary: 'Type at least three letters.' }
+  if (!isLongEnough(query)) return { hits: [], summary: 'Type at least three letters.' }
   for (const spell of [() => query, () => respelt(texts, query)]) {
     const words = spell()
     const hits = findInTexts(texts, words, MOST)

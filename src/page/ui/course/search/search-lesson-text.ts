@@ -66,11 +66,13 @@ export function findClosest(texts: readonly LessonSearchText[], typed: string, m
 
 const splitWords = (typed: string): string[] => typed.toLowerCase().match(/\S+/g) ?? []
 
-/** Returns a pattern for each typed word, which matches the start of a word; none for fewer than three letters. */
+/** Fewer than three letters match too much, unless they are a name such as k6 or S3. */
+export const isLongEnough = (typed: string): boolean => /^(?:...|\p{L}\d)/u.test(splitWords(typed).join(''))
+
+/** Returns a pattern for each typed word, which matches the start of a word. */
 function toPatterns(typed: string): RegExp[] {
-  const words = splitWords(typed)
-  if (words.join('').length < 3) return []
-  return words.map(
+  if (!isLongEnough(typed)) return []
+  return splitWords(typed).map(
     (word) => new RegExp(`(?<![\\p{L}\\p{N}])${word.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`)}`, 'iu'),
   )
 }
