@@ -42,6 +42,9 @@ export function commandsOf(injected: Injected[], end: Ns): { at: Ns; command: Wo
   return commands.sort((a, b) => a.at - b.at)
 }
 
+export const listKinds = (faults: Injected[]): string[] =>
+  faults.map((fault) => (fault.kind === 'crash' ? 'crash' : fault.command.spec.type))
+
 /** Describes an injection: "at 1.25 s latency 800 ms from orders to payments for 2.1 s". */
 export function describe(injected: Injected): string {
   const at = `at ${seconds(injected.at)}`

@@ -72,8 +72,13 @@ export class Swarm {
     return this.#play(booted, seed, injected, anew)
   }
 
+  /** Runs a seed's lab with other faults than those that it draws. */
+  async runWith(seed: number, injected: Injected[]): Promise<SeedRun> {
+    return this.#play(await this.#prepare(seed), seed, injected, false)
+  }
+
   /** Returns the shortest schedule found with which this seed still fails in the same way. */
-  async shrink(run: SeedRun): Promise<Injected[]> {
+  async shrink(run: Omit<SeedRun, 'hash'>): Promise<Injected[]> {
     const [first] = run.broken
     const booted = await this.#prepare(run.seed)
     if (!first || booted.problem !== null) return run.injected
@@ -115,9 +120,8 @@ export class Swarm {
     seed: number,
     injected: Injected[],
   ): Promise<{ schedule: Schedule; events: LabEvent[]; broken: Violation[] }> {
-    const booted = await this.#prepare(seed)
-    const { broken } = await this.#play(booted, seed, injected, false)
-    return { schedule: scheduleOf(booted), events: [...booted.world.log.events], broken }
+    const { broken } = await this.runWith(seed, injected)
+    return { ...this.last()!, broken }
   }
 
   /** The log of the last run, and the schedule that replays it. */

@@ -1,11 +1,10 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
-import * as z from 'zod/mini'
-import { findingSchema, injectedSchema, type Finding } from '../../contract/swarm.ts'
+import type { Finding } from '../../contract/swarm.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { signatureOf } from '../../checks/explore/violation.ts'
+import type { WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { nsToMs, SECOND } from '../../lib/time.ts'
-import { jsonOfFindings, type Report, type Reported } from '../findings/report.ts'
+import { jsonOfFindings, type Report } from '../findings/report.ts'
 import { endedBy } from '../findings/deadline.ts'
 import { sayVerdict, searchByRules, TOO_SHORT } from '../findings/search.ts'
 import { saveFinding, writeReports, type Outputs } from '../findings/write.ts'
@@ -18,17 +17,19 @@ import { onInterrupt } from '../../node/interrupt.ts'
 import { dim, say, sayJson, seconds } from '../output/print.ts'
 import { sayReach } from '../output/reach.ts'
 import { planSwarm } from '../search/plan-swarm.ts'
-import { nothingSchema, replaySchema } from '../search/messages.ts'
+import { nothingSchema } from '../search/messages.ts'
 import { resolveScenario, setUpOf, type ScenarioOptions } from '../search/scenario-source.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
-import { runAll } from '../search/seeds.ts'
+import { recordSchedules } from '../search/seed-schedules.ts'
+import { searchSeeds } from '../search/seeds.ts'
 import { checksFrom } from '../input/checks-folder.ts'
 import { readTarget } from '../search/target.ts'
 import { verifyInBrowser, verifyInProcesses } from '../search/verify.ts'
-import { momentAt, writeOut } from '../search/write-findings.ts'
-import { jsonOf, sayReport, sayWritten, type Failure, type SeedRun, type SwarmReport } from '../output/swarm-report.ts'
+import { writeOut } from '../search/write-findings.ts'
+import { jsonOf, sayReport, sayWritten, type SwarmReport } from '../output/swarm-report.ts'
 
 export interface SwarmCommand extends ScenarioOptions, Outputs {
+  strategy?: 'rules' | 'random'
   seeds: number[]
   /** Whether `--seeds` was given. */
   hasSeeds?: boolean
@@ -47,8 +48,6 @@ export interface SwarmCommand extends ScenarioOptions, Outputs {
 const MAX_JOBS = 4
 /** With the start of an ordinary lab, this makes about two minutes. */
 const DEFAULT_TIME = 90 * SECOND
-/** The number of seeds for each kind of failure whose schedules are shortened. */
-const MAX_SHRUNK = 3
 
 /** `faultline swarm DIR`: aims faults by the general rules, or injects random ones, different for each seed. */
 export async function swarmCommand(dir: string, options: SwarmCommand): Promise<number> {
@@ -63,13 +62,7 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     const until = performance.now() + (options.time === undefined ? Infinity : nsToMs(options.time))
     const withChecks = { ...read, checks: checksFrom(dir, read, options.checks) }
     const { target, ...asked } = await resolveScenario(dir, 'swarm.yaml', options, withChecks, sandboxes)
-    const isSeeded =
-      options.hasSeeds || options.verify || options.in !== undefined || asked.written.kubectl !== undefined
-    const general = asked.written.general === true && !isSeeded && target.lesson === null
-    if (options.time !== undefined && !general)
-      throw new UsageError(
-        '--time limits a search by the general rules, but this one runs seeds. Limit it with --seeds.',
-      )
+    const general = usesRules(options, asked.written, target.lesson !== null)
     const project = { files: target.files, lab: target.lab }
     const jobs = Math.min(
       options.jobs ?? Math.min(MAX_JOBS, availableParallelism()),
@@ -92,7 +85,12 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     const isHopeless = reach.length > 0 && !reach.some(({ result }) => result === 'reached')
     const { json = false } = options
     const before = setUpOf(options, asked.written)
-    const save = (finding: Finding, name: string) => saveFinding(finding, name, dir, before, options)
+    const names = new Set<string>()
+    const save = (finding: Finding, wanted: string) => {
+      const name = names.has(wanted) ? `${wanted}_${names.size + 1}` : wanted
+      names.add(name)
+      return saveFinding(finding, name, dir, before, options)
+    }
     const finish = async (
       found: Pick<Report, 'findings' | 'runs' | 'tried' | 'left' | 'problems'>,
     ): Promise<Report> => {
@@ -116,29 +114,20 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
         ),
       )
     const first = [leader, ...(await team(scenario, isHopeless ? 0 : jobs - 1))]
-    const runs = await runAll(first, seeds, {
-      anew: false,
-      expected: null,
-      schedules: options.in !== undefined,
-      json,
-    })
-    const failures = await shrinkAll(
-      first[0]!,
-      [...runs.values()].filter((run) => run.broken.length > 0),
-    )
+    const { runs, failing, findings } = await searchSeeds(first, seeds, { schedules: options.in !== undefined, json })
+    const failures = await recordSchedules(leader, failing)
     const mismatches =
       options.in !== undefined
-        ? await verifyInBrowser(first[0]!, project, runs, options.in, { jobs, json })
+        ? await verifyInBrowser(leader, project, runs, options.in, { jobs, json })
         : options.verify
-          ? await verifyInProcesses(first[0]!, await team(scenario), runs, json)
+          ? await verifyInProcesses(leader, await team(scenario), runs, json)
           : []
     const report: SwarmReport = {
       seeds: seeds.length,
       failures,
+      findings,
       mismatches,
       verified: options.in ?? (options.verify ? 'process' : null),
-      requests: scenario.requests.length,
-      source,
       wallMs: performance.now() - started,
     }
     const written =
@@ -153,13 +142,8 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
           )
     if (options.html !== undefined || options.junit !== undefined) {
       const problems = mismatches.map(({ seed }) => `Seed ${seed} gives a different log when it is run again`)
-      await finish({
-        findings: await describeAll(leader, failures, save),
-        runs: seeds.length,
-        tried: null,
-        left: 0,
-        problems,
-      })
+      const saved = await Promise.all(findings.map((finding) => save(finding, `finding-${finding.seed}`)))
+      await finish({ findings: saved, runs: seeds.length, tried: null, left: 0, problems })
     }
     if (options.json) sayJson({ ...jsonOf(report), endpoints: reach })
     else {
@@ -173,40 +157,15 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
   }
 }
 
-/** One finding for each way of failing, from its first seed. */
-async function describeAll(
-  sandbox: SearchSandbox,
-  failures: Failure[],
-  save: (finding: Finding, name: string) => Promise<Reported>,
-): Promise<Reported[]> {
-  const findings: Reported[] = []
-  for (const [first] of Map.groupBy(failures, ({ run }) => signatureOf(run.broken[0]!)).values()) {
-    const { run, injected } = first!
-    const finding = await sandbox.call({ kind: 'swarm.describe', seed: run.seed, injected }, findingSchema)
-    findings.push(await save(finding, `finding-${run.seed}`))
-  }
-  return findings
-}
-
-async function shrinkAll(sandbox: SearchSandbox, runs: SeedRun[]): Promise<Failure[]> {
-  const failures: Failure[] = []
-  const counts = new Map<string, number>()
-  for (const run of runs.toSorted((a, b) => a.seed - b.seed)) {
-    const { rule, subject } = run.broken[0]!
-    const before = counts.get(`${rule}: ${subject}`) ?? 0
-    counts.set(`${rule}: ${subject}`, before + 1)
-    if (before >= MAX_SHRUNK) {
-      failures.push({ run, injected: run.injected, shrunk: false, schedule: null, moment: null })
-      continue
-    }
-    const { seed, hash, broken, injected } = run
-    const short = await sandbox.call(
-      { kind: 'swarm.shrink', run: { seed, hash, broken, injected } },
-      z.array(injectedSchema),
+/** Without `--strategy`, the general rules apply unless an option, the scenario or a lesson calls for seeds. */
+function usesRules(options: SwarmCommand, scenario: WrittenScenario, isLesson: boolean): boolean {
+  const needsSeeds = options.hasSeeds || options.verify || options.in || scenario.kubectl !== undefined || isLesson
+  if (options.strategy === 'rules' && needsSeeds)
+    throw new UsageError(
+      '--strategy rules cannot search a lesson, nor be used with --seeds, --verify, --in or kubectl commands. Use --strategy random.',
     )
-    const again = await sandbox.call({ kind: 'swarm.replay', seed, injected: short }, replaySchema)
-    const moment = momentAt(again.events, again.broken[0]?.seq ?? null)
-    failures.push({ run, injected: short, shrunk: true, schedule: again.schedule, moment })
-  }
-  return failures
+  const general = options.strategy ? options.strategy === 'rules' : scenario.general === true && !needsSeeds
+  if (options.time !== undefined && !general)
+    throw new UsageError('--time limits a search by the general rules, but this one runs seeds. Limit it with --seeds.')
+  return general
 }

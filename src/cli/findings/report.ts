@@ -68,15 +68,11 @@ export function jsonOfFindings({ findings, runs, reach, left, wallMs }: Report) 
     differences: [],
     endpoints: reach,
     left,
-    findings: findings.map(({ rule, title, code, exception, steps, advice, lesson, check }) => ({
-      rule,
-      title,
-      code,
-      exception,
-      steps,
-      advice,
-      lesson: lesson?.id,
-      check: check?.text,
-    })),
+    findings: findings.map(summarise),
   }
+}
+
+/** A finding in `--json`, whatever the strategy. */
+export function summarise({ cause, seed, rule, title, story, code, exception, steps, advice, lesson, check }: Finding) {
+  return { cause, seed, rule, title, story, code, exception, steps, advice, lesson: lesson?.id, check: check?.text }
 }

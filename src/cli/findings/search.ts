@@ -23,7 +23,6 @@ export async function searchByRules(
 ): Promise<Pick<Report, 'findings' | 'runs' | 'tried' | 'left' | 'problems'>> {
   const found = { findings: [] as Reported[], runs: 0, tried: new Map<Finding['rule'], number>(), left: 0 }
   const progress = new Progress(json, () => `${plural(found.runs, 'run')}, ${found.left} aimed ones to go`)
-  const names = new Set<string>()
   let saving = Promise.resolve()
   let isOver = false
   /** The causes that are proven. `describing` ends when the last one has its line of code. */
@@ -41,15 +40,11 @@ export async function searchByRules(
     }
     if (news.kind !== 'found' || !news.isShortest) return
     describing?.resolve()
-    const wanted = news.finding.check?.name ?? news.finding.rule
-    const name = names.has(wanted) ? `${wanted}_${names.size + 1}` : wanted
-    names.add(name)
     saving = saving.then(async () => {
-      const finding = await save(news.finding, name)
+      const finding = await save(news.finding, news.finding.check?.name ?? news.finding.rule)
       found.findings.push(finding)
       progress.clear()
-      if (!json)
-        say(`\n${mark(false)} ${strong(plain(finding.title))}\n${indent(plain(linesOf(finding).join('\n')), '    ')}`)
+      if (!json) sayFinding(finding)
     })
     // The error is thrown below, once the search has ended.
     saving.catch(() => {})
@@ -61,6 +56,10 @@ export async function searchByRules(
   await saving
   progress.clear()
   return { ...found, problems: !ended && found.runs === 0 ? [TOO_SHORT] : [] }
+}
+
+export function sayFinding(finding: Reported): void {
+  say(`\n${mark(false)} ${strong(plain(finding.title))}\n${indent(plain(linesOf(finding).join('\n')), '    ')}`)
 }
 
 export function sayVerdict(report: Report, { out, cluster }: Outputs, before: string[]): void {

@@ -1,4 +1,3 @@
-import type * as z from 'zod/mini'
 import type { LinkMoment } from '../../contract/link.ts'
 import { plural } from '../../lib/plural.ts'
 import { shellQuote } from '../../lib/shell-quote.ts'
@@ -10,12 +9,14 @@ import { canonicalEvent } from '../../kernel/index.ts'
 import { bad, dim, mark, say, seconds, strong } from './print.ts'
 import { indent, plain } from '../../lib/terminal-text.ts'
 import type { ScenarioOptions } from '../search/scenario-source.ts'
-import type { seedRunSchema } from '../search/messages.ts'
-
-export type SeedRun = z.infer<typeof seedRunSchema>
+import type { SeedRun } from '../../checks/explore/swarm.ts'
+import { nameCause, signatureOf } from '../../checks/explore/violation.ts'
+import type { Finding } from '../../contract/swarm.ts'
+import { summarise } from '../findings/report.ts'
+import { sayFinding } from '../findings/search.ts'
 
 /** A failing seed, with the shortest schedule found for it. */
-export interface Failure {
+export interface FailedSeed {
   run: SeedRun
   injected: Injected[]
   shrunk: boolean
@@ -39,15 +40,14 @@ const AGAIN: Record<Verified, string> = {
 
 export interface SwarmReport {
   seeds: number
-  failures: Failure[]
+  failures: FailedSeed[]
+  findings: Finding[]
   mismatches: Mismatch[]
   verified: Verified | null
-  requests: number
-  source: string
   wallMs: number
 }
 
-export function jsonOf({ seeds, failures, mismatches, verified, wallMs }: SwarmReport) {
+export function jsonOf({ seeds, failures, findings, mismatches, verified, wallMs }: SwarmReport) {
   return {
     seeds,
     failures: failures.length,
@@ -65,6 +65,7 @@ export function jsonOf({ seeds, failures, mismatches, verified, wallMs }: SwarmR
       schedule,
     })),
     differences: mismatches.map(({ seed, hashes, difference }) => ({ seed, hashes, first: difference })),
+    findings: findings.map(summarise),
   }
 }
 
@@ -76,9 +77,11 @@ export function sayReport(
 ): void {
   const options = optionsText({ cluster, checks, before, setup, header, request, kubectl })
   const again = `faultline swarm ${shellQuote(dir)}${options}`
-  const { failures, mismatches } = report
-  for (const [what, group] of Map.groupBy(failures, ({ run }) => `${run.broken[0]!.rule}: ${run.broken[0]!.subject}`))
-    sayGroup(what, group, again)
+  const { failures, findings, mismatches } = report
+  const groups = Map.groupBy(failures, ({ run }) => nameCause(run.broken[0]!))
+  for (const group of groups.values()) sayGroup(group, again)
+  // A seed is listed under its first failure, but may have shown others.
+  for (const finding of findings) if (!groups.has(finding.cause)) sayFinding(finding)
   for (const mismatch of mismatches.slice(0, 5)) sayMismatch(mismatch)
   if (mismatches.length > 5) say(dim(`  and ${mismatches.length - 5} more seeds with differences`))
   const where = report.verified === null ? '' : AGAIN[report.verified]
@@ -108,10 +111,10 @@ export function sayWritten(files: string[], project: string | null, cluster = fa
   say(dim(`  replay one: faultline run ${plain(shellQuote(project) + options)}`))
 }
 
-function sayGroup(what: string, group: Failure[], again: string): void {
+function sayGroup(group: FailedSeed[], again: string): void {
   const best = group.reduce((a, b) => (cost(b) < cost(a) ? b : a))
   const others = group.filter((failure) => failure !== best).map((failure) => failure.run.seed)
-  say(`${mark(false)} ${strong(plain(what))} ${dim(`(${plural(group.length, 'seed')})`)}`)
+  say(`${mark(false)} ${strong(plain(signatureOf(best.run.broken[0]!)))} ${dim(`(${plural(group.length, 'seed')})`)}`)
   say(indent(bad(plain(best.run.broken[0]!.message)), '    '))
   if (best.injected.length === 0) say('    without any fault')
   else
@@ -127,7 +130,7 @@ function sayGroup(what: string, group: Failure[], again: string): void {
 }
 
 /** Sorts shortened schedules first, then those with few faults. */
-const cost = ({ injected, shrunk }: Failure): number => injected.length + (shrunk ? 0 : 100)
+const cost = ({ injected, shrunk }: FailedSeed): number => injected.length + (shrunk ? 0 : 100)
 
 function sayMismatch({ seed, hashes, difference }: Mismatch): void {
   say(

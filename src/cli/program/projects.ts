@@ -190,6 +190,12 @@ export function addProjectCommands(program: Command, done: Done): void {
     )
     .argument('<dir>', 'the folder of the project')
     .addOption(
+      new Option('--strategy <name>', 'aim faults by the general rules, or inject random ones for each seed').choices([
+        'rules',
+        'random',
+      ]),
+    )
+    .addOption(
       new Option('--seeds <range>', 'the seeds, such as 1..1000 or 1,2,3')
         .argParser(asSeedRanges)
         .default(asSeedRanges('1..100'), '1..100'),

@@ -5,12 +5,13 @@ import type { Lab } from '../../contract/lab.ts'
 import {
   injectedSchema,
   plainRequestSchema,
+  swarmNewsSchema,
   swarmPlanSchema,
   violationSchema,
-  type Violation,
 } from '../../contract/swarm.ts'
 import { reachSchema } from '../../contract/workload.ts'
 import type { ExploreBounds } from '../../checks/explore/explore.ts'
+import type { SeedRun } from '../../checks/explore/swarm.ts'
 import type { Experiment } from '../../checks/chaos/experiment.ts'
 import type { Injected } from '../../checks/explore/schedule.ts'
 import { scheduleSchema, type Schedule } from '../../checks/explore/schedule.ts'
@@ -32,13 +33,11 @@ export type Call =
   | { kind: 'swarm.open'; project: Project; scenario: Scenario }
   /** Searches by the general rules for this long. Its progress is a swarm's news. */
   | { kind: 'swarm.search'; ms: number }
-  /** Returns the finding of a seed that fails with these faults. */
-  | { kind: 'swarm.describe'; seed: number; injected: Injected[] }
-  | { kind: 'swarm.run'; seeds: number[]; anew: boolean; expected: Record<number, string> | null; schedules: boolean }
-  | {
-      kind: 'swarm.shrink'
-      run: { seed: number; hash: string; broken: Violation[]; injected: Injected[] }
-    }
+  /** Searches with the random faults of these seeds. `schedules`: also tells what replays each run. */
+  | { kind: 'swarm.seeds'; seeds: number[]; known: string[]; schedules: boolean }
+  /** Runs each seed on a separately booted lab. A run whose hash is not the expected one tells its log. */
+  | { kind: 'swarm.verify'; seeds: number[]; expected: Record<number, string> }
+  | { kind: 'swarm.shrink'; run: SeedRun }
   | {
       kind: 'explore'
       project: Project
@@ -59,20 +58,23 @@ export const plannedSchema = z.extend(z.omit(swarmPlanSchema, { failedChecks: tr
 })
 export const reachListSchema = z.array(reachSchema)
 
-export const seedRunSchema = z.object({
+const seedRunSchema = z.object({
   seed: z.int(),
   hash: z.string(),
   broken: z.array(violationSchema),
   injected: z.array(injectedSchema),
 })
-/**
- * The result of a seed. `events` is its log if the hash was not the expected one, and `again` is what replays it, if
- * requested.
- */
-export const seedToldSchema = z.extend(seedRunSchema, {
-  events: z.nullable(z.array(labEventSchema)),
-  again: z.nullable(z.object({ schedule: scheduleSchema, count: z.int() })),
-})
+/** A swarm's news, and each run of a seed. `again` is what replays that, if requested. */
+export const seedNewsSchema = z.union([
+  swarmNewsSchema,
+  z.object({
+    kind: z.literal('run'),
+    run: seedRunSchema,
+    isDrawn: z.boolean(),
+    again: z.nullable(z.object({ schedule: scheduleSchema, count: z.int() })),
+  }),
+])
+export const verifiedSchema = z.object({ seed: z.int(), hash: z.string(), events: z.nullable(z.array(labEventSchema)) })
 export const replaySchema = z.object({
   schedule: scheduleSchema,
   events: z.array(labEventSchema),

@@ -10,8 +10,7 @@ import { Histories } from '../../checks/explore/process-hashes.ts'
 import { Planner } from '../../checks/explore/discover/planner.ts'
 import { Swarm, worldSeedOf } from '../../checks/explore/swarm.ts'
 import { printedCauseIn } from '../../checks/grade/cause/printed-cause.ts'
-import { describeSeed } from '../../checks/search/search.ts'
-import { findWhatBreaks, withLines, type Deps } from '../../checks/rules/search.ts'
+import { findWhatBreaks, type Deps, type Task } from '../../checks/rules/search.ts'
 import { chaosLab } from '../../checks/grade/experiment/lab.ts'
 import type { Call, Project } from './messages.ts'
 import { showHostClock } from './host-clock.ts'
@@ -22,6 +21,12 @@ import { requestsOfChecks } from './requests-of-checks.ts'
 const MAX_RUNS = 150
 
 type Tell = (progress: unknown) => void
+
+/** Lets a message go out, because it also serves as a heartbeat. */
+const flush = (): Promise<void> =>
+  new Promise((resolve) => {
+    setImmediate(resolve)
+  })
 
 /** Handles the calls in messages.ts. */
 export class Searcher {
@@ -50,12 +55,11 @@ export class Searcher {
       case 'swarm.open':
         return this.#open(call)
       case 'swarm.search':
-        await findWhatBreaks({ firstSeed: 1, runs: Infinity, ms: call.ms, known: [] }, this.#searching(tell), 1)
-        return null
-      case 'swarm.describe':
-        return describeSeed(call.seed, call.injected, withLines(this.#searching(tell)))
-      case 'swarm.run':
-        return this.#run(call, tell)
+        return this.#search({ ms: call.ms }, tell)
+      case 'swarm.seeds':
+        return this.#searchSeeds(call, tell)
+      case 'swarm.verify':
+        return this.#verify(call, tell)
       case 'swarm.shrink':
         return this.#opened().shrink(call.run)
       case 'explore':
@@ -88,8 +92,20 @@ export class Searcher {
     ))
   }
 
-  #searching(tell: Tell): Deps {
-    return { swarm: this.#opened(), ...this.#subject!, realNow: this.#inside.platform.realNow, tell }
+  async #search(task: Partial<Task>, tell: Tell, more: Pick<Deps, 'onRun'> = {}): Promise<null> {
+    const deps = { swarm: this.#opened(), ...this.#subject!, realNow: this.#inside.platform.realNow, tell, ...more }
+    await findWhatBreaks({ firstSeed: 1, runs: Infinity, ms: Infinity, minRuns: 1, known: [], ...task }, deps)
+    return null
+  }
+
+  #searchSeeds({ seeds, known, schedules }: Extract<Call, { kind: 'swarm.seeds' }>, tell: Tell): Promise<null> {
+    return this.#search({ seeds, known }, tell, {
+      onRun: (run, isDrawn) => {
+        const last = schedules && isDrawn ? this.#opened().last() : null
+        tell({ kind: 'run', run, isDrawn, again: last && { schedule: last.schedule, count: last.events.length } })
+        return flush()
+      },
+    })
   }
 
   #opened(): Swarm {
@@ -97,21 +113,12 @@ export class Searcher {
     return this.#swarm
   }
 
-  async #run({ seeds, anew, expected, schedules }: Extract<Call, { kind: 'swarm.run' }>, tell: Tell): Promise<null> {
+  async #verify({ seeds, expected }: Extract<Call, { kind: 'swarm.verify' }>, tell: Tell): Promise<null> {
     const swarm = this.#opened()
     for (const seed of seeds) {
-      const run = await swarm.run(seed, anew)
-      const differs = expected !== null && expected[seed] !== run.hash
-      const last = differs || schedules ? swarm.last()! : null
-      tell({
-        ...run,
-        events: differs ? last!.events : null,
-        again: schedules ? { schedule: last!.schedule, count: last!.events.length } : null,
-      })
-      // Lets the message go out, because it also serves as a heartbeat.
-      await new Promise((resolve) => {
-        setImmediate(resolve)
-      })
+      const { hash } = await swarm.run(seed, true)
+      tell({ seed, hash, events: hash === expected[seed] ? null : swarm.last()!.events })
+      await flush()
     }
     return null
   }
@@ -138,9 +145,7 @@ export class Searcher {
       (failing) => tell(failing),
       () => {
         tell(null)
-        return new Promise((resolve) => {
-          setImmediate(resolve)
-        })
+        return flush()
       },
     )
   }

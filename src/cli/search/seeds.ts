@@ -1,50 +1,60 @@
 import type * as z from 'zod/mini'
-import { worldSeedOf } from '../../checks/explore/swarm.ts'
+import { worldSeedOf, type SeedRun } from '../../checks/explore/swarm.ts'
+import type { Finding } from '../../contract/swarm.ts'
 import { Progress } from '../output/search-progress.ts'
-import { nothingSchema, seedToldSchema } from './messages.ts'
+import { nothingSchema, seedNewsSchema } from './messages.ts'
 import type { SearchSandbox } from './sandbox.ts'
 
-export type SeedTold = z.infer<typeof seedToldSchema>
+type SeedNews = z.infer<typeof seedNewsSchema>
+export type DrawnRun = SeedRun & Pick<Extract<SeedNews, { kind: 'run' }>, 'again'>
 
-/**
- * `anew`: boots a separate lab for each seed. `expected`: the hashes; a run with a different one returns its log.
- * `schedules`: also returns what replays each run.
- */
-interface Pass {
-  anew: boolean
-  expected: Record<number, string> | null
-  schedules: boolean
-  json: boolean
-}
-
-/** Runs all seeds, and gives the sandboxes one block at a time. Seeds of one block share a boot. */
-export async function runAll(
+/** Gives the sandboxes one block of seeds at a time, in order. Seeds of one block share a boot. */
+export async function shareSeeds(
   team: SearchSandbox[],
   seeds: number[],
-  { json, ...pass }: Pass,
-): Promise<Map<number, SeedTold>> {
-  const blocks = [...Map.groupBy(seeds, worldSeedOf).values()]
-  const runs = new Map<number, SeedTold>()
-  let failing = 0
-  const progress = new Progress(
-    json,
-    () => `${runs.size} of ${seeds.length} seeds${pass.anew ? ' again' : `, ${failing} failing`}`,
-  )
-  const tell = (run: SeedTold): void => {
-    runs.set(run.seed, run)
-    if (run.broken.length > 0) failing++
-    progress.tick()
-  }
+  work: (sandbox: SearchSandbox, block: number[]) => Promise<unknown>,
+): Promise<void> {
+  const blocks = Map.groupBy(seeds, worldSeedOf).values()
   await Promise.all(
     team.map(async (sandbox) => {
-      for (let block = blocks.shift(); block !== undefined; block = blocks.shift()) {
-        await sandbox.call({ kind: 'swarm.run', seeds: block, ...pass }, nothingSchema, {
-          schema: seedToldSchema,
-          tell,
-        })
-      }
+      for (const block of blocks) await work(sandbox, block)
+    }),
+  )
+}
+
+/**
+ * Searches all seeds. Returns each seed's drawn run, the first failing run of each seed that has one, and the findings.
+ * A cause's finding is that of its lowest seed, so it does not depend on the number of sandboxes.
+ */
+export async function searchSeeds(
+  team: SearchSandbox[],
+  seeds: number[],
+  { schedules, json }: { schedules: boolean; json: boolean },
+): Promise<{ runs: Map<number, DrawnRun>; failing: SeedRun[]; findings: Finding[] }> {
+  const runs = new Map<number, DrawnRun>()
+  const failing = new Map<number, SeedRun>()
+  const findings = new Map<string, Finding>()
+  const progress = new Progress(json, () => `${runs.size} of ${seeds.length} seeds, ${failing.size} failing`)
+  const tell = (news: SeedNews): void => {
+    if (news.kind === 'found') {
+      const { finding } = news
+      if (finding.seed <= (findings.get(finding.cause)?.seed ?? Infinity)) findings.set(finding.cause, finding)
+    } else if (news.kind === 'run') {
+      const { run, isDrawn, again } = news
+      if (isDrawn) runs.set(run.seed, { ...run, again })
+      if (run.broken.length > 0 && !failing.has(run.seed)) failing.set(run.seed, run)
+      progress.tick()
+    }
+  }
+  const ascending = seeds.toSorted((a, b) => a - b)
+  await shareSeeds(team, ascending, (sandbox, block) =>
+    sandbox.call({ kind: 'swarm.seeds', seeds: block, known: [...findings.keys()], schedules }, nothingSchema, {
+      schema: seedNewsSchema,
+      tell,
     }),
   )
   progress.clear()
-  return runs
+  return { runs, failing: sortBySeed(failing.values()), findings: sortBySeed(findings.values()) }
 }
+
+const sortBySeed = <T extends { seed: number }>(all: Iterable<T>): T[] => [...all].sort((a, b) => a.seed - b.seed)

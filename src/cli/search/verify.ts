@@ -1,3 +1,5 @@
+import type * as z from 'zod/mini'
+import type { LabEvent } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { firstDifference } from '../../checks/explore/compare-logs.ts'
@@ -6,11 +8,11 @@ import type { Play } from '../browser/page.ts'
 import { Progress } from '../output/search-progress.ts'
 import { runRequest } from '../../runtime/run-request.ts'
 import type { Mismatch } from '../output/swarm-report.ts'
-import { replaySchema } from './messages.ts'
+import { nothingSchema, replaySchema, verifiedSchema } from './messages.ts'
 import type { SearchSandbox } from './sandbox.ts'
-import { runAll, type SeedTold } from './seeds.ts'
+import { shareSeeds, type DrawnRun } from './seeds.ts'
 
-type Runs = Map<number, SeedTold>
+type Runs = Map<number, DrawnRun>
 
 /**
  * Runs each seed again in new processes, in reverse order and on separately booted labs. This exposes true randomness,
@@ -23,12 +25,18 @@ export async function verifyInProcesses(
   json: boolean,
 ): Promise<Mismatch[]> {
   const expected = Object.fromEntries([...runs].map(([seed, run]) => [seed, run.hash]))
-  const again = await runAll(team, backwards(runs), { anew: true, expected, schedules: false, json })
-  return Promise.all(
-    inOrder(again)
-      .filter(([seed, { hash }]) => hash !== runs.get(seed)!.hash)
-      .map(([seed, { hash, events }]) => mismatch(first, runs.get(seed)!, hash, events ?? [])),
+  const again: z.infer<typeof verifiedSchema>[] = []
+  const progress = new Progress(json, () => `${again.length} of ${runs.size} seeds again`)
+  const tell = (run: (typeof again)[number]): void => {
+    again.push(run)
+    progress.tick()
+  }
+  await shareSeeds(team, backwards(runs), (sandbox, seeds) =>
+    sandbox.call({ kind: 'swarm.verify', seeds, expected }, nothingSchema, { schema: verifiedSchema, tell }),
   )
+  progress.clear()
+  const different = again.filter(({ seed, hash }) => hash !== expected[seed]).sort((a, b) => a.seed - b.seed)
+  return Promise.all(different.map(({ seed, hash, events }) => mismatch(first, runs.get(seed)!, hash, events ?? [])))
 }
 
 /** Replays each seed by its schedule, from the lab's start, in the page's own sandbox in a browser. */
@@ -73,13 +81,12 @@ export async function verifyInBrowser(
 /** Finds where two runs diverge. Replays the first one, because its log was not kept. */
 async function mismatch(
   first: SearchSandbox,
-  { seed, hash, injected }: SeedTold,
+  { seed, hash, injected }: DrawnRun,
   other: string,
-  events: NonNullable<SeedTold['events']>,
+  events: LabEvent[],
 ): Promise<Mismatch> {
   const { events: before } = await first.call({ kind: 'swarm.replay', seed, injected }, replaySchema)
   return { seed, hashes: [hash, other], difference: firstDifference(before, events) }
 }
 
 const backwards = (runs: Runs): number[] => [...runs.keys()].sort((a, b) => b - a)
-const inOrder = (runs: Runs): [number, SeedTold][] => [...runs].sort(([a], [b]) => a - b)

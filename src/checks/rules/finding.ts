@@ -1,0 +1,59 @@
+import type { Finding, Recording } from '../../contract/swarm.ts'
+import { SECOND } from '../../lib/time.ts'
+import { storyOf } from '../search/finding-text.ts'
+import { CURES } from './cures.ts'
+import { locate, type Project } from './locate.ts'
+import type { Rule, RuleViolation } from './rule.ts'
+import { savedCheck } from './saved-check.ts'
+import { timelineOf } from './timeline.ts'
+import { TRIAL_SEED, type Run, type TrialRunner } from './trial-runner.ts'
+
+/** [E40] Turns the violation of a rule into a finding, with its line of code, its cure and its check. */
+export async function describeViolation(
+  cause: string,
+  rule: Rule,
+  { run, violation }: { run: Run; violation: RuleViolation },
+  runner: TrialRunner,
+  project: Project,
+): Promise<Finding> {
+  const { trial } = run
+  const shown = violation.write ?? violation.clue.request ?? violation.request
+  const request = violation.request === undefined ? undefined : run.sent[violation.request]?.id
+  const name = cause
+    .toLowerCase()
+    .replaceAll(/https?:\/\/|[^a-z\d]+/g, '_')
+    .replaceAll(/_+/g, '_')
+    .replace(/_$/, '')
+    .slice(0, 60)
+  // The story names each request as it was sent.
+  const requests = trial.requests.map((planned, i) => ({
+    ...planned,
+    request: run.sent[i]?.request ?? planned.request,
+  }))
+  return {
+    cause,
+    rule: rule.name,
+    title: violation.title,
+    story: storyOf({ faults: trial.faults, requests }, trial.requests[shown ?? -1]?.at),
+    seed: TRIAL_SEED,
+    drawn: trial.faults,
+    trial,
+    ...(request && { request }),
+    recording: recordRun(run, violation.event),
+    steps: timelineOf(run, violation),
+    ...CURES[violation.cure],
+    ...(await locate(project, violation, run, runner)),
+    check: { name, text: savedCheck(name, violation, run, runner) },
+  }
+}
+
+/** What fails to happen shows only in the whole run. A wrong response needs nothing that comes after it. */
+export function recordRun({ schedule }: Run, { seq, t, kind }: RuleViolation['event']): Recording {
+  const until = kind === 'http.response' ? Math.min(schedule.until, t + SECOND / 2) : schedule.until
+  return {
+    seed: schedule.seed,
+    commands: schedule.commands.filter((command) => command.t <= until),
+    until,
+    moment: { seq, t },
+  }
+}
