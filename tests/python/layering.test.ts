@@ -18,6 +18,7 @@ const LAYERS = [
   'packages',
   'patches',
   'functions',
+  'tracing',
   'observer',
   'debugger',
   'program',

@@ -14,9 +14,9 @@ from types import CodeType, FrameType, FunctionType, MethodType
 from typing import Any
 
 from ..core import strands
-from ..core.introspection import shortened
 from ..core.machine import machine
-from .values import LONGEST, Value, describe, is_data
+from ..tracing.introspection import name_of, of_class, read_module_name, shortened
+from ..tracing.values import MAX_TEXT, Value, describe, is_data, read_globals, read_locals
 
 # Python reserves this tool for coverage. breakpoints.py has the debugger's.
 TOOL = 1
@@ -117,7 +117,7 @@ class Recorder:
 
     def _on_yield(self, code: CodeType, _offset: int, value: object) -> None:
         """An `await` yields too, but its call goes on: the task keeps its step meanwhile."""
-        if code.co_flags & inspect.CO_GENERATOR or type(value).__name__ == "async_generator_wrapped_value":
+        if code.co_flags & inspect.CO_GENERATOR or name_of(type(value)) == "async_generator_wrapped_value":
             self._leave(sys._getframe(1))
 
     def _on_return(self, code: CodeType, _offset: int, value: object) -> None:
@@ -150,8 +150,8 @@ class Recorder:
             called, first = called.__func__, called.__self__
         is_function = type(called) is FunctionType
         owner = type(first if is_function else called)
-        packages = {one.__module__.partition(".")[0] for one in owner.__mro__}
-        if not is_function and "grpc" in packages and owner.__name__.endswith("MultiCallable"):
+        packages = {read_module_name(one).partition(".")[0] for one in of_class(owner, "__mro__")}
+        if not is_function and "grpc" in packages and name_of(owner).endswith("MultiCallable"):
             kind = "grpc"
         elif is_function and called.__name__ in PUBLISHERS and packages & BROKER_CLIENTS:
             kind = "message"
@@ -175,7 +175,7 @@ class Recorder:
         before, call.variables = call.variables, variables_of(frame)
         changes: dict[str, str | None] = dict.fromkeys(before.keys() - call.variables.keys())
         changes |= {name: json.dumps(value) for name, value in call.variables.items() if before.get(name) != value}
-        outcome = json.dumps(described(result)) if kind in ("return", "raise") else None
+        outcome = json.dumps(describe(result)) if kind in ("return", "raise") else None
         self._note("step", call.step, call.ident, line, kind, changes, outcome)
 
     def _enter(self, frame: FrameType) -> Call:
@@ -192,32 +192,21 @@ class Recorder:
             return
         try:
             result = eval(probe["expression"].strip(), {**frame.f_globals, **frame.f_locals})
-            value: Value = {**described(result), "text": shortened(repr(result), LONGEST)}
+            value: Value = {**describe(result), "text": shortened(repr(result), MAX_TEXT)}
         except BaseException as error:
-            text = shortened(f"{type(error).__name__}: {error}", LONGEST)
+            text = shortened(f"{type(error).__name__}: {error}", MAX_TEXT)
             self._note("value", step, json.dumps({"text": text}), True)
         else:
             self._note("value", step, json.dumps(value), False)
 
 
-def described(value: object) -> Value:
-    try:
-        return describe(value)
-    except Exception:
-        # The recorder must never raise into the program, as it would for an object that is still being built.
-        return {"text": f"<{type(value).__name__}>"}
-
-
 def variables_of(frame: FrameType) -> dict[str, Value]:
     """The locals of a function, and the globals with data that it names. The name of a global starts with a dot."""
-    code, names = frame.f_code, frame.f_globals
-    if not code.co_flags & inspect.CO_OPTIMIZED:
-        own = dict(frame.f_locals).items()
-        return {name: described(value) for name, value in own if not name.startswith("__") and is_data(value)}
-    found = {name: described(value) for name, value in frame.f_locals.items() if not name.startswith(".")}
-    return found | {
-        f".{name}": described(names[name]) for name in code.co_names if name in names and is_data(names[name])
-    }
+    own = read_locals(frame).items()
+    if not frame.f_code.co_flags & inspect.CO_OPTIMIZED:
+        return {name: describe(value) for name, value in own if not name.startswith("__") and is_data(value)}
+    found = {name: describe(value) for name, value in own if not name.startswith(".")}
+    return found | {f".{name}": describe(value) for name, value in read_globals(frame).items() if is_data(value)}
 
 
 def start(plan: str) -> None:

@@ -5,8 +5,8 @@ from types import FrameType, FunctionType
 from typing import Any
 
 from ..core.errors import is_own_file
-from ..core.introspection import fields_of, name_of, shortened
-from .values import cut, show
+from ..tracing.introspection import fields_of, name_of, shortened
+from ..tracing.values import MAX_LINE, show
 
 ROUTES = 100
 ERRORS = 5
@@ -34,7 +34,7 @@ def invalid_fields(error: Any) -> str:
 
 def _errors(errors: Any) -> list[dict[str, Any]]:
     return [
-        {"field": [str(step) for step in one["loc"]], "message": cut(one["msg"]), "input": show(one.get("input"))}
+        {"field": [str(step) for step in one["loc"]], "message": shortened(one["msg"], MAX_LINE), "input": show(one.get("input"))}
         for one in errors[:ERRORS]
     ]
 

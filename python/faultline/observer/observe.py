@@ -15,16 +15,17 @@ from types import CodeType, CoroutineType, FrameType, FunctionType, TracebackTyp
 from typing import Any
 
 from ..core import errors
-from ..core.introspection import fields_of, name_of
 from ..core.machine import machine
+from ..tracing.introspection import fields_of, name_of
+from ..tracing.values import read_exception, read_globals, read_locals, show, show_message
 from .frameworks import invalid_fields, rejection_of
-from .values import message_of, show, variables_of
 
 TOOL = 3
 # How often a place is reported in one step. A loop that computes would otherwise take far longer than it did.
 VISITS = 40
 # The most exceptions of a chain, which may be a circle.
 CHAIN = 8
+MAX_VARIABLES = 30
 
 _REQUEST_LINE = re.compile(rb"([A-Z]+ \S+) HTTP/1")
 # These steer a program; they are no errors.
@@ -132,12 +133,19 @@ def _on_return(code: CodeType, offset: int, value: object) -> object:
 
 @_harmless
 def _tell_return(frame: FrameType, value: object) -> None:
-    _tell("return", **_function(frame), value=show(value), variables=variables_of(frame))
-    _tell_unstarted([value, *frame.f_locals.values()])
+    _tell("return", **_function(frame), value=show(value), variables=_variables(frame))
+    _tell_unstarted([value, *read_locals(frame).values()])
 
 
 def _function(frame: FrameType) -> dict[str, Any]:
     return {**_place(frame), "name": frame.f_code.co_name, "first": frame.f_code.co_firstlineno}
+
+
+def _variables(frame: FrameType) -> list[tuple[str, str]]:
+    """Returns a frame's variables, and the global ones that its code names, without those of which only the type is known."""
+    own = {} if frame.f_code.co_name == "<module>" else read_locals(frame)
+    shown = [(name, show(value), value) for name, value in (own | read_globals(frame)).items()]
+    return [(name, text) for name, text, value in shown if text != f"<{name_of(type(value))}>"][:MAX_VARIABLES]
 
 
 # -- exceptions ------------------------------------------------------------------------------------------------------
@@ -157,12 +165,12 @@ def _on_raise(code: CodeType, _offset: int, error: BaseException) -> None:
 def _tell_raise(error: BaseException, frame: FrameType, line: int) -> None:
     """Called for each of the program's frames that an exception reaches, the innermost first."""
     number = fields_of(error).setdefault(_NUMBER, next(_numbers))
-    message = invalid_fields(error) or message_of(error)
+    message = invalid_fields(error) or show_message(error)
     place = {**_place(frame), "line": line}
     numbers = [fields_of(one).get(_NUMBER) for one in _chain(error)[1:]]
     identity = {"number": number, "context": next(filter(None, numbers), 0), "type": name_of(type(error))}
-    _tell("raise", **place, **identity, message=message, variables=variables_of(frame))
-    _tell_unstarted([*frame.f_locals.values(), error.obj if type(error) is AttributeError else None])
+    _tell("raise", **place, **identity, message=message, variables=_variables(frame))
+    _tell_unstarted([*read_locals(frame).values(), error.obj if type(error) is AttributeError else None])
 
 
 def _chain(error: BaseException | None) -> list[BaseException]:
@@ -170,13 +178,13 @@ def _chain(error: BaseException | None) -> list[BaseException]:
     chain: list[BaseException] = []
     while error is not None and len(chain) < CHAIN:
         chain.append(error)
-        error = BaseException.__dict__["__context__"].__get__(error)
+        error = read_exception(error, "__context__")
     return chain
 
 
 @_harmless
 def _tell_rejection(error: BaseException, frame: FrameType) -> None:
-    traceback = error.__traceback__
+    traceback = read_exception(error, "__traceback__")
     rejection = rejection_of(error, frame) if traceback is None or traceback.tb_next is None else None
     if rejection is not None:
         _tell(**rejection)
@@ -203,7 +211,7 @@ def _tell_failed_tasks() -> None:
         error: Any = task._exception if task._log_traceback else None  # pyright: ignore[reportAttributeAccessIssue]
         own: list[TracebackType] = []
         for link in reversed(_chain(error)):
-            own = [one for one in _steps(link.__traceback__) if _is_own(one.tb_frame)]
+            own = [one for one in _steps(read_exception(link, "__traceback__")) if _is_own(one.tb_frame)]
             for one in reversed(own) if not issubclass(type(link), _CONTROL) else ():
                 _tell_raise(link, one.tb_frame, one.tb_lineno)
         if own:

@@ -210,6 +210,62 @@ def root():
   ])
 })
 
+it('[DB1] runs no code of the project through a value that holds it, or through a metaclass', async () => {
+  const files = web(`
+import datetime, uuid
+
+CALLS = []
+
+def loud(name, result):
+    return lambda *_: CALLS.append(name) or result
+
+class Zone(datetime.tzinfo):
+    __repr__ = loud("zone", "")
+class Offset(datetime.timedelta):
+    __repr__ = loud("offset", "")
+class Number(int):
+    to_bytes = loud("number", bytes(16))
+class Field:
+    __str__ = loud("field", "")
+class Row(tuple):
+    _fields = (Field(),)
+class Impostor:
+    __module__ = "decimal"
+    __repr__ = loud("impostor", "")
+class Meta(type):
+    __hash__ = loud("hash", 1)
+    def __getattribute__(cls, name):
+        CALLS.append(name)
+        return type.__getattribute__(cls, name)
+class Basket(list, metaclass=Meta):
+    pass
+class Order(metaclass=Meta):
+    def total(self):
+        return 1
+
+@app.post("/")
+def root():
+    CALLS.clear()
+    day, noon = datetime.datetime(2026, 1, 2, tzinfo=Zone()), datetime.time(12, tzinfo=Zone())
+    fixed, utc = datetime.timezone(Offset(hours=1)), datetime.time(12, tzinfo=datetime.UTC)
+    ident, plain = uuid.UUID(int=Number(1)), uuid.UUID(int=1)
+    row, impostor, basket, order = Row([1]), Impostor(), Basket([1]), Order()
+    order.total()
+    return sorted(set(CALLS))
+`)
+  const { recording } = await record(runtime, await play(runtime, runOf(files), [post(1, 'http://web:8000/')], 2))
+  const last = recording.steps.findLastIndex(({ call }) => recording.calls[call]!.name === 'root')
+  expect(effectOf(recording, last)).toBe('returns []')
+  expect(Object.fromEntries(variablesAt(recording, last).map(({ name, value }) => [name, value.text]))).toMatchObject({
+    day: 'datetime.datetime(2026, 1, 2, 0, 0, tzinfo=<Zone>)',
+    noon: 'datetime.time(12, 0, tzinfo=<Zone>)',
+    utc: 'datetime.time(12, 0, tzinfo=datetime.timezone.utc)',
+    plain: "UUID('00000000-0000-0000-0000-000000000001')",
+    basket: 'Basket(1)',
+    order: 'Order()',
+  })
+})
+
 it('[DB7] shows the first rounds of an endless loop, and says where a recording is full', async () => {
   const files = web(`
 import time

@@ -17,6 +17,15 @@ def name_of(kind: type) -> str:
     return of_class(kind, "__name__")
 
 
+def read_module_name(kind: type) -> str:
+    """Returns '' if the class has no module, or something other than a text in its place."""
+    try:
+        module = of_class(kind, "__module__")
+    except AttributeError:
+        return ""
+    return module if type(module) is str else ""
+
+
 def fields_of(value: object) -> dict[str, Any]:
     """Returns an object's own `__dict__`, unless its class computes that."""
     for kind in of_class(type(value), "__mro__"):
