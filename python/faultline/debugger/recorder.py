@@ -4,7 +4,6 @@ It runs only in a replay of one process, whose results are discarded. Each note 
 its place among what the program sends. src/runtime/engine/debug/notes.ts reads the notes.
 """
 
-import collections
 import contextvars
 import inspect
 import itertools
@@ -16,16 +15,14 @@ from typing import Any
 from ..core import strands
 from ..core.machine import machine
 from ..tracing.introspection import name_of, of_class, read_module_name, shortened
+from ..tracing.tracer import DISABLE, EVENTS, ROUTINE, Tracer
 from ..tracing.values import MAX_TEXT, Value, describe, is_data, read_globals, read_locals
 
 # Python reserves this tool for coverage. breakpoints.py has the debugger's.
 TOOL = 1
-EVENTS = sys.monitoring.events
 OWN_EVENTS = EVENTS.LINE | EVENTS.CALL | EVENTS.PY_RETURN | EVENTS.PY_YIELD
 # Code that Python makes by itself, or that would interrupt its line for each item.
 UNRECORDED = ("<genexpr>", "__annotate__")
-# Exceptions with which Python itself ends iterations and generators.
-ROUTINE = (StopIteration, StopAsyncIteration, GeneratorExit)
 
 BROKER_CLIENTS = frozenset(
     "aiokafka confluent_kafka cimpl kafka aio_pika pika kombu celery rq redis nats faststream botocore".split()
@@ -54,18 +51,14 @@ class Recorder:
         self._files = frozenset(plan["files"])
         self._since: int = plan["since"]
         self._left: int = plan["steps"]
-        self._rounds: int = plan["rounds"]
+        self._tracer = Tracer(TOOL, plan["rounds"], OWN_EVENTS)
         self._probe: dict[str, Any] | None = plan.get("probe")
-        self._emit = machine.emit
         self._idents = itertools.count()
         self._calls: dict[int, Call] = {}
-        self._visits: collections.Counter[tuple[int, int]] = collections.Counter()
-        self._hot: list[CodeType] = []
 
     def start(self) -> None:
         """Must precede the program: setting global events walks all frames, and those of parked stacks are elsewhere."""
-        sys.monitoring.use_tool_id(TOOL, "faultline recorder")
-        for event, callback in {
+        callbacks = {
             EVENTS.PY_START: self._on_start,
             EVENTS.PY_YIELD: self._on_yield,
             EVENTS.PY_RETURN: self._on_return,
@@ -73,18 +66,15 @@ class Recorder:
             EVENTS.RAISE: self._on_raise,
             EVENTS.LINE: self._on_line,
             EVENTS.CALL: self._on_call,
-        }.items():
-            sys.monitoring.register_callback(TOOL, event, callback)
-        sys.monitoring.set_events(TOOL, EVENTS.PY_START | EVENTS.PY_UNWIND | EVENTS.RAISE)
-        machine.emit = self._on_output
+        }
+        self._tracer.start("faultline recorder", callbacks, self._on_send)
 
     def _note(self, *note: object) -> None:
-        self._emit("recorded", 0, json.dumps(note))
+        machine.emit("recorded", 0, json.dumps(note))
 
-    def _on_output(self, kind: str, number: int, *rest: object) -> None:
-        if kind == "send" and self._is_on():
+    def _on_send(self, _sender: FrameType) -> None:
+        if self._is_on():
             self._note("sends", _running.get())
-        self._emit(kind, number, *rest)
 
     def _is_on(self) -> bool:
         return self._left > 0 and machine.now >= self._since
@@ -94,26 +84,12 @@ class Recorder:
 
     def _on_start(self, code: CodeType, _offset: int) -> object:
         if code is strands.begin.__code__:
-            return self._watch_again()
+            return self._tracer.begin_step()
         if not self._is_own(code):
-            return sys.monitoring.DISABLE
-        sys.monitoring.set_local_events(TOOL, code, OWN_EVENTS)
+            return DISABLE
+        self._tracer.watch(code)
         self._calls.pop(id(sys._getframe(1)), None)
         return None
-
-    def _is_hot(self, code: CodeType, line: int) -> bool:
-        """Counts a visit. A loop with very many rounds runs at full speed until the process has finished its step."""
-        visits = self._visits[id(code), line] = self._visits[id(code), line] + 1
-        if visits > self._rounds and code not in self._hot:
-            self._hot.append(code)
-        return visits > self._rounds
-
-    def _watch_again(self) -> None:
-        self._visits.clear()
-        while self._hot:
-            code = self._hot.pop()
-            sys.monitoring.set_local_events(TOOL, code, 0)
-            sys.monitoring.set_local_events(TOOL, code, OWN_EVENTS)
 
     def _on_yield(self, code: CodeType, _offset: int, value: object) -> None:
         """An `await` yields too, but its call goes on: the task keeps its step meanwhile."""
@@ -140,9 +116,9 @@ class Recorder:
             self._step(frame, frame.f_lineno, "raise", error)
 
     def _on_line(self, code: CodeType, line: int) -> object:
-        is_hot = self._is_hot(code, line)
+        is_hot = self._tracer.is_hot(code, line)
         self._step(sys._getframe(1), line, "skip" if is_hot else "line")
-        return sys.monitoring.DISABLE if is_hot else None
+        return DISABLE if is_hot else None
 
     def _on_call(self, _code: CodeType, _offset: int, called: Any, first: object) -> object:
         """Marks lines whose messages or gRPC calls a library's own task will send."""
@@ -156,7 +132,7 @@ class Recorder:
         elif is_function and called.__name__ in PUBLISHERS and packages & BROKER_CLIENTS:
             kind = "message"
         else:
-            return sys.monitoring.DISABLE
+            return DISABLE
         if self._is_on():
             self._note("hands", _running.get(), kind)
         return None

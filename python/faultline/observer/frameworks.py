@@ -34,7 +34,11 @@ def invalid_fields(error: Any) -> str:
 
 def _errors(errors: Any) -> list[dict[str, Any]]:
     return [
-        {"field": [str(step) for step in one["loc"]], "message": shortened(one["msg"], MAX_LINE), "input": show(one.get("input"))}
+        {
+            "field": [str(step) for step in one["loc"]],
+            "message": shortened(one["msg"], MAX_LINE),
+            "input": show(one.get("input")),
+        }
         for one in errors[:ERRORS]
     ]
 

@@ -8,7 +8,6 @@ import json
 import re
 import sys
 import warnings
-from collections import Counter
 from collections.abc import Callable
 from functools import cache, wraps
 from types import CodeType, CoroutineType, FrameType, FunctionType, TracebackType
@@ -17,64 +16,47 @@ from typing import Any
 from ..core import errors
 from ..core.machine import machine
 from ..tracing.introspection import fields_of, name_of
+from ..tracing.tracer import DISABLE, EVENTS, ROUTINE, Tracer
 from ..tracing.values import read_exception, read_globals, read_locals, show, show_message
 from .frameworks import invalid_fields, rejection_of
 
 TOOL = 3
 # How often a place is reported in one step. A loop that computes would otherwise take far longer than it did.
-VISITS = 40
+MAX_VISITS = 40
 # The most exceptions of a chain, which may be a circle.
 CHAIN = 8
 MAX_VARIABLES = 30
 
 _REQUEST_LINE = re.compile(rb"([A-Z]+ \S+) HTTP/1")
 # These steer a program; they are no errors.
-_CONTROL = (StopIteration, StopAsyncIteration, GeneratorExit, asyncio.CancelledError)
+_CONTROL = (*ROUTINE, asyncio.CancelledError)
 _NUMBER = "_faultline_number"
 
-monitoring = sys.monitoring
+_tracer = Tracer(TOOL, MAX_VISITS)
 _numbers = itertools.count(1)
-_visits: Counter[tuple[object, ...]] = Counter()
-# The code in which a line has had all its visits in this step.
-_worn: list[CodeType] = []
 _is_own_file = cache(errors.is_own_file)
 
 
 def begin_step() -> None:
-    if monitoring.get_tool(TOOL) is None:
+    if not _tracer.is_started:
         _start()
-    if any(count > VISITS for count in _visits.values()):
-        monitoring.restart_events()
-    while _worn:
-        _instrument(_worn.pop())
-    _visits.clear()
-
-
-def _instrument(code: CodeType) -> None:
-    """Python updates the code of running frames by itself, but cannot see parked ones (src/process/parked-frames.ts)."""
-    monitoring.set_local_events(TOOL, code, monitoring.events.LINE)
-    monitoring.set_local_events(TOOL, code, 0)
+    _tracer.begin_step()
 
 
 def _start() -> None:
-    events = monitoring.events
     callbacks = {
-        events.LINE: _on_line,
-        events.CALL: _on_call,
-        events.PY_RETURN: _on_return,
-        events.RAISE: _on_raise,
-        events.PY_UNWIND: _on_unwind,
+        EVENTS.LINE: _on_line,
+        EVENTS.CALL: _on_call,
+        EVENTS.PY_RETURN: _on_return,
+        EVENTS.RAISE: _on_raise,
+        EVENTS.PY_UNWIND: _on_unwind,
     }
-    monitoring.use_tool_id(TOOL, "faultline observer")
-    for event, callback in callbacks.items():
-        monitoring.register_callback(TOOL, event, callback)
     _follow_coroutines()
-    _follow_requests()
     _tell_failed_tasks()
-    monitoring.set_events(TOOL, sum(callbacks))
+    _tracer.start("faultline observer", callbacks, _on_send)
     for function in gc.get_objects():
         if type(function) is FunctionType and _is_own_file(function.__code__.co_filename):
-            _instrument(function.__code__)
+            _tracer.refresh(function.__code__)
 
 
 def _tell(kind: str, **fields: Any) -> None:
@@ -87,11 +69,6 @@ def _place(frame: FrameType) -> dict[str, Any]:
 
 def _is_own(frame: FrameType | None) -> bool:
     return frame is not None and _is_own_file(frame.f_code.co_filename)
-
-
-def _is_worn(*place: object) -> bool:
-    _visits[place] += 1
-    return _visits[place] > VISITS
 
 
 def _harmless(describe: Callable[..., None]) -> Callable[..., None]:
@@ -109,10 +86,9 @@ def _harmless(describe: Callable[..., None]) -> Callable[..., None]:
 
 def _on_line(code: CodeType, line: int) -> object:
     if not _is_own_file(code.co_filename) or code.co_name == "__annotate__":
-        return monitoring.DISABLE
-    if _is_worn(id(code), line):
-        _worn.append(code)
-        return monitoring.DISABLE
+        return DISABLE
+    if _tracer.is_hot(code, line):
+        return DISABLE
     # The setting belongs to a thread's state, of which each strand has its own.
     sys.set_coroutine_origin_tracking_depth(1)
     return _tell("line", **_function(sys._getframe(1)), isImport=_is_import(sys._getframe(1)))
@@ -125,8 +101,8 @@ def _is_import(frame: FrameType) -> bool:
 
 
 def _on_return(code: CodeType, offset: int, value: object) -> object:
-    if not _is_own_file(code.co_filename) or _is_worn(id(code), offset, "return"):
-        return monitoring.DISABLE
+    if not _is_own_file(code.co_filename) or _tracer.is_hot(code, offset, "return"):
+        return DISABLE
     frame = sys._getframe(1)
     return None if _is_own(frame.f_back) else _tell_return(frame, value)
 
@@ -155,7 +131,7 @@ def _on_raise(code: CodeType, _offset: int, error: BaseException) -> None:
         return
     if _is_own_file(code.co_filename):
         frame = sys._getframe(1)
-        if not _is_worn(id(code), frame.f_lineno, "raise"):
+        if not _tracer.is_hot(code, frame.f_lineno, "raise"):
             _tell_raise(error, frame, frame.f_lineno)
     elif code.co_filename.endswith(("/fastapi/routing.py", "/starlette/routing.py")):
         _tell_rejection(error, sys._getframe(1))
@@ -236,7 +212,7 @@ def _follow_coroutines() -> None:
 def _tell_unstarted(values: list[Any]) -> None:
     for value in values:
         inner = value.values() if type(value) is dict else value if type(value) is list else [value]
-        for one in itertools.islice(inner, VISITS):
+        for one in itertools.islice(inner, MAX_VISITS):
             if type(one) is CoroutineType and inspect.getcoroutinestate(one) == inspect.CORO_CREATED:
                 _tell_coroutine(one, False)
 
@@ -248,25 +224,17 @@ def _tell_coroutine(coroutine: Any, is_dropped: bool) -> None:
 
 
 # -- requests and statements -----------------------------------------------------------------------------------------
-def _follow_requests() -> None:
-    emit = machine.emit
-
-    def emit_and_tell(kind: str, *given: Any) -> None:
-        if kind == "send":
-            sender = sys._getframe(1)
-            request = _REQUEST_LINE.match(sender.f_locals.get("data", b""))
-            frame = errors.user_frame(sender) if request else None
-            if request and frame is not None:
-                _tell("call", **_place(frame), request=request[1].decode("latin-1"))
-        emit(kind, *given)
-
-    machine.emit = emit_and_tell
+def _on_send(sender: FrameType) -> None:
+    request = _REQUEST_LINE.match(sender.f_locals.get("data", b""))
+    frame = errors.user_frame(sender) if request else None
+    if request and frame is not None:
+        _tell("call", **_place(frame), request=request[1].decode("latin-1"))
 
 
 def _on_call(code: CodeType, offset: int, function: object, first: Any) -> object:
     """Follows the statements of each SQLite connection that the program uses, and what it adds to a session of SQLAlchemy."""
-    if not _is_own_file(code.co_filename) or _is_worn(id(code), offset, "call"):
-        return monitoring.DISABLE
+    if not _is_own_file(code.co_filename) or _tracer.is_hot(code, offset, "call"):
+        return DISABLE
     sqlite = sys.modules.get("sqlite3")
     if sqlite is not None and issubclass(type(first), sqlite.Connection):
         _follow_statements(sqlite, first)
@@ -282,7 +250,7 @@ def _follow_statements(sqlite: Any, connection: Any) -> None:
     def traced(statement: str) -> None:
         frame = errors.user_frame(sys._getframe())
         verb = statement.split(None, 1)[0].upper()[:20]
-        if not _is_worn(number, verb):
+        if not _tracer.is_hot(traced.__code__, number, verb):
             _tell("statement", **(_place(frame) if frame else {}), connection=number, verb=verb)
 
     sqlite.Connection.set_trace_callback(connection, traced)

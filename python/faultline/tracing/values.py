@@ -102,7 +102,9 @@ def _is_simple(kind: type) -> bool:
     module = read_module_name(kind)
     if module not in SIMPLE_MODULES or not _is_of_a_library(kind):
         return False
-    return bool(of_class(kind, "__flags__") & IMMUTABLE) or fields_of(sys.modules.get(module)).get(name_of(kind)) is kind
+    return (
+        bool(of_class(kind, "__flags__") & IMMUTABLE) or fields_of(sys.modules.get(module)).get(name_of(kind)) is kind
+    )
 
 
 def _holds_own_object(value: Any, depth: int = 3) -> bool:

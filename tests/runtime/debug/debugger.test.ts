@@ -294,6 +294,25 @@ def long():
   expect(long.recording.gaps).toMatchObject([{ process: 'web', reason: 'limit' }])
 })
 
+it('[DB7] follows a hot loop again once it has waited', async () => {
+  const files = web(`
+import time
+
+@app.post("/")
+def root():
+    for rounds in (1000, 3):
+        for n in range(rounds):
+            last = n
+        time.sleep(0.1)
+`)
+  const { recording, where } = await record(
+    runtime,
+    await play(runtime, runOf(files), [post(1, 'http://web:8000/')], 2),
+  )
+  const rounds = recording.steps.filter((_, step) => where(step) === 'web: last = n')
+  expect(rounds).toHaveLength(RECORDING_LIMITS.rounds + 3)
+})
+
 describe('breakpoints', () => {
   const files = web(
     '\n@app.post("/")\ndef root():\n    n = 1\n    breakpoint()\n    return n\n',
