@@ -1,70 +1,14 @@
-"""Reads and writes DER (ITU-T X.690) and PEM (RFC 7468). Bad input raises ValueError."""
+"""Writes DER (ITU-T X.690), and reads and writes PEM (RFC 7468). Bad input raises ValueError."""
 
 import base64
 import re
 from typing import NamedTuple
 
-INTEGER, BITS, OCTETS, OID, SEQUENCE = 0x02, 0x03, 0x04, 0x06, 0x30
+from faultline.tls.der import BIT_STRING, INTEGER, OCTET_STRING, OID, SEQUENCE
+
 NULL = b"\x05\x00"
 BLOCK = re.compile(rb"-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----", re.DOTALL)
 HEADER = re.compile(rb"^([\w-]+): *(\S+)", re.MULTILINE)
-
-
-class Element(NamedTuple):
-    tag: int
-    body: bytes
-
-    def content(self, tag: int) -> bytes:
-        if self.tag != tag:
-            raise ValueError(f"ASN.1 parsing error: tag {self.tag:#x} where {tag:#x} was expected")
-        return self.body
-
-    def items(self, tag: int = SEQUENCE) -> list[Element]:
-        return _elements(self.content(tag))
-
-    def integer(self) -> int:
-        """No key, signature or serial number may be negative."""
-        value = int.from_bytes(self.content(INTEGER))
-        if integer(value) != self.encoded():
-            raise ValueError("ASN.1 parsing error: invalid integer")
-        return value
-
-    def bits(self) -> bytes:
-        return self.content(BITS)[1:]
-
-    def oid(self) -> str:
-        numbers = [0]
-        for byte in self.content(OID):
-            numbers[-1] = numbers[-1] << 7 | byte & 0x7F
-            if byte < 0x80:
-                numbers.append(0)
-        first = min(numbers[0] // 40, 2)
-        return ".".join(map(str, [first, numbers[0] - 40 * first, *numbers[1:-1]]))
-
-    def encoded(self) -> bytes:
-        return element(self.tag, self.body)
-
-
-def _elements(data: bytes) -> list[Element]:
-    found: list[Element] = []
-    at = 0
-    while at < len(data):
-        length, start = int.from_bytes(data[at + 1 : at + 2]), at + 2
-        if length >= 0x80:
-            start += length - 0x80
-            length = int.from_bytes(data[at + 2 : start])
-        found.append(Element(data[at], data[start : start + length]))
-        if start + length > len(data) or found[-1].encoded() != data[at : start + length]:
-            raise ValueError("ASN.1 parsing error: invalid length")
-        at = start + length
-    return found
-
-
-def parse(data: bytes) -> Element:
-    found = _elements(data)
-    if len(found) != 1:
-        raise ValueError("ASN.1 parsing error: there must be exactly one value")
-    return found[0]
 
 
 def element(tag: int, body: bytes) -> bytes:
@@ -81,11 +25,11 @@ def integer(value: int) -> bytes:
 
 
 def octets(data: bytes) -> bytes:
-    return element(OCTETS, data)
+    return element(OCTET_STRING, data)
 
 
 def bits(data: bytes) -> bytes:
-    return element(BITS, b"\0" + data)
+    return element(BIT_STRING, b"\0" + data)
 
 
 def oid(dotted: str) -> bytes:

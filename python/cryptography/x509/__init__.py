@@ -3,8 +3,10 @@
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from datetime import UTC, datetime
 from typing import NoReturn
+
+from faultline.tls.der import Element, parse_strictly
+from faultline.tls.x509 import read_fields, read_name
 
 from .. import _der as der
 from .._lacking import placeholders, refuse
@@ -14,7 +16,6 @@ from ..hazmat.primitives.serialization import Encoding, load_der_public_key
 from ..utils import as_bytes
 from .oid import NameOID, ObjectIdentifier
 
-SET, UTC_TIME, BMP_STRING, VERSION = 0x31, 0x17, 0x1E, 0xA0
 SHORT_NAMES = {
     NameOID.COMMON_NAME: "CN",
     NameOID.COUNTRY_NAME: "C",
@@ -62,35 +63,19 @@ class Name:
         return ",".join(one.rfc4514_string() for one in reversed(self._attributes))
 
 
-def _name(name: der.Element) -> Name:
-    pairs = (pair.items() for part in name.items() for pair in part.items(SET))
-    return Name(
-        NameAttribute(
-            ObjectIdentifier(kind.oid()), text.body.decode("utf-16-be" if text.tag == BMP_STRING else "utf-8")
-        )
-        for kind, text in pairs
-    )
-
-
-def _time(time: der.Element) -> datetime:
-    century = "" if time.tag != UTC_TIME else "20" if time.body < b"50" else "19"
-    text = century + time.body.decode()
-    return datetime.fromisoformat(f"{text[:8]}T{text[8:14]}")
+def _name(name: Element) -> Name:
+    return Name(NameAttribute(ObjectIdentifier(oid), value) for part in read_name(name) for oid, value in part)
 
 
 class Certificate:
     def __init__(self, data: bytes) -> None:
-        signed, _algorithm, signature = der.parse(data).items()
-        serial, _algorithm, issuer, validity, subject, key, *_rest = (
-            one for one in signed.items() if one.tag != VERSION
-        )
-        self._data, self._key = data, key.encoded()
-        self.tbs_certificate_bytes, self.signature = signed.encoded(), signature.bits()
-        self.serial_number = int.from_bytes(serial.content(der.INTEGER), signed=True)
-        self.issuer, self.subject = _name(issuer), _name(subject)
-        self.not_valid_before, self.not_valid_after = map(_time, validity.items())
-        self.not_valid_before_utc = self.not_valid_before.replace(tzinfo=UTC)
-        self.not_valid_after_utc = self.not_valid_after.replace(tzinfo=UTC)
+        fields = read_fields(parse_strictly(data))
+        self._data, self._key = data, fields.key.raw
+        self.tbs_certificate_bytes, self.signature, self.serial_number = fields.signed, fields.signature, fields.serial
+        self.issuer, self.subject = _name(fields.issuer), _name(fields.subject)
+        self.not_valid_before_utc, self.not_valid_after_utc = fields.not_before, fields.not_after
+        self.not_valid_before = fields.not_before.replace(tzinfo=None)
+        self.not_valid_after = fields.not_after.replace(tzinfo=None)
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Certificate) and self._data == other._data

@@ -1,13 +1,12 @@
 """X.509 certificates (RFC 5280): their contents, and the dictionary that `getpeercert()` returns."""
 
 import base64
-import calendar
 import functools
 import ipaddress
 import re
 import time
 
-from . import der
+from . import der, x509
 from .keys import read_public_key
 
 NAMES = {
@@ -27,28 +26,13 @@ KNOWN = {SUBJECT_KEY_ID, KEY_USAGE, ALT_NAME, '2.5.29.18', BASIC_CONSTRAINTS, '2
 class Certificate:
     def __init__(self, data):
         self.der = data
-        tbs, algorithm, signature = der.parse(data).children()
-        self.signed = tbs.raw
-        self.algorithm = algorithm.children()[0].oid()
-        self.signature = signature.bits()
-        parts = tbs.children()
-        self.version = 1
-        if parts[0].tag == 0xA0:
-            self.version = parts.pop(0).children()[0].integer() + 1
-        serial, _, issuer, validity, subject, key = parts[:6]
-        self.serial = serial.integer()
-        self.issuer, self.subject = issuer.raw, subject.raw
-        self.not_before, self.not_after = (_time(moment) for moment in validity.children())
-        self.key = read_public_key(key)
-        self.extensions = {}  # oid -> (critical, DER)
-        for part in parts[6:]:
-            if part.tag == 0xA3:
-                self._read_extensions(part.children()[0])
-
-    def _read_extensions(self, sequence):
-        for extension in sequence.children():
-            oid, *critical, value = extension.children()
-            self.extensions[oid.oid()] = (bool(critical) and critical[0].body != b'\0', value.body)
+        fields = x509.read_fields(der.parse(data))
+        self.signed, self.algorithm, self.signature = fields.signed, fields.algorithm, fields.signature
+        self.version, self.serial = fields.version, fields.serial
+        self.issuer, self.subject = fields.issuer.raw, fields.subject.raw
+        self.not_before, self.not_after = int(fields.not_before.timestamp()), int(fields.not_after.timestamp())
+        self.key = read_public_key(fields.key)
+        self.extensions = fields.extensions
 
     def _extension(self, oid):
         found = self.extensions.get(oid)
@@ -129,9 +113,7 @@ class Certificate:
 
 def names_of(raw):
     """Returns a distinguished name in the form of the `ssl` module: a tuple of RDNs, each a tuple of (name, value)."""
-    return tuple(
-        tuple((NAMES.get(kind.oid(), kind.oid()), value.text()) for kind, value in (pair.children() for pair in rdn.children()))
-        for rdn in der.parse(raw).children())
+    return tuple(tuple((NAMES.get(oid, oid), value) for oid, value in rdn) for rdn in x509.read_name(der.parse(raw)))
 
 
 def _general_name(element):
@@ -147,20 +129,13 @@ def _general_name(element):
         # OpenSSL prints an IPv6 address without shortening it.
         return 'IP Address', ':'.join(f'{int.from_bytes(element.body[i:i + 2], "big"):X}' for i in range(0, len(element.body), 2))
     if element.tag == 0xA4:
-        return 'DirName', names_of(element.children()[0].raw)
+        return 'DirName', names_of(element.body)
     return None
 
 
 def _hex(serial):
     digits = f'{abs(serial):X}'
     return ('-' if serial < 0 else '') + ('0' if len(digits) % 2 else '') + digits
-
-
-def _time(element):
-    text = element.text()
-    if element.tag == 0x17:  # UTCTime: years 1950 to 2049
-        text = ('19' if int(text[:2]) >= 50 else '20') + text
-    return calendar.timegm(time.strptime(text, '%Y%m%d%H%M%SZ'))
 
 
 def _text(seconds):
@@ -170,13 +145,11 @@ def _text(seconds):
 
 @functools.lru_cache(maxsize=256)
 def certificate(data):
-    """Parses a certificate from its DER. Raises DerError if it is invalid."""
+    """Parses a certificate from its DER. Raises ValueError if it is invalid."""
     try:
         return Certificate(data)
     except (IndexError, TypeError, OverflowError) as error:
-        raise der.DerError(str(error)) from error
-    except ValueError as error:
-        raise error if isinstance(error, der.DerError) else der.DerError(str(error)) from error
+        raise ValueError(str(error)) from error
 
 
 # -- PEM (RFC 7468) ------------------------------------------------------------------------------------------------------

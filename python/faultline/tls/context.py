@@ -5,7 +5,7 @@ import re
 
 from . import verification
 from .certificate import certificate, pem_blocks
-from .der import DerError, read_element
+from .der import read_elements
 from .errors import SSLError, failure, pem_failure
 from .keys import public_of_private
 from .objects import SSLObject
@@ -48,7 +48,7 @@ def make_context_class(stub):
                 raise pem_failure('SSL', LINE_CERT)
             try:
                 leaf = [certificate(data) for data in chain][0]
-            except DerError:
+            except ValueError:
                 raise pem_failure('SSL', LINE_CERT) from None
             if leaf.key.strength < verification.MIN_STRENGTH:
                 raise failure('EE_KEY_TOO_SMALL', LINE_CERT, number=399)
@@ -160,7 +160,7 @@ def _load_key(path):
         raise SSLError(f'{os.fsdecode(path)}: encrypted private keys are not simulated here; decrypt it with openssl pkey')
     try:
         return public_of_private(form, data)
-    except (DerError, IndexError, TypeError):
+    except (ValueError, IndexError, TypeError):
         raise pem_failure('SSL', LINE_KEY) from None
 
 
@@ -168,7 +168,7 @@ def _from_file(path):
     blocks = pem_blocks(_read(path))
     try:
         found = [certificate(data) for kind, data, _ in blocks if kind in ('CERTIFICATE', 'TRUSTED CERTIFICATE')]
-    except (DerError, TypeError):
+    except (ValueError, TypeError):
         raise pem_failure('X509', LINE_CAFILE) from None
     if not found:
         raise failure('NO_CERTIFICATE_OR_CRL_FOUND', LINE_CAFILE, library='X509', number=136)
@@ -184,18 +184,10 @@ def _from_cadata(cadata):
         if isinstance(cadata, str):
             found = [certificate(data) for kind, data, _ in pem_blocks(cadata) if kind == 'CERTIFICATE']
         else:
-            found = _ders(bytes(cadata))
-    except (DerError, TypeError):
+            found = [certificate(element.raw) for element in read_elements(bytes(cadata))]
+    except (ValueError, TypeError):
         found = []
     if not found:
         words = 'no start line' if isinstance(cadata, str) else 'not enough data'
         raise SSLError(0, f'{words}: cadata does not contain a certificate (_ssl.c:{LINE_CADATA})')
-    return found
-
-
-def _ders(data):
-    found, at = [], 0
-    while at < len(data):
-        element, at = read_element(data, at)
-        found.append(certificate(element.raw))
     return found

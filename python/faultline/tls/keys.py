@@ -158,7 +158,7 @@ def read_public_key(info):
 def _point(data):
     half = len(data) // 2
     if data[:1] != b'\x04':
-        raise der.DerError('a compressed point')
+        raise ValueError('a compressed point')
     return int.from_bytes(data[1:half + 1], 'big'), int.from_bytes(data[half + 1:], 'big')
 
 

@@ -13,7 +13,6 @@ import time
 from ..core.addresses import is_address
 from . import frames, verification
 from .certificate import certificate
-from .der import DerError
 from .errors import (
     BAD_CERTIFICATE,
     CERTIFICATE_REQUIRED,
@@ -177,7 +176,7 @@ class Session:
     def _read_chain(self, fields):
         try:
             self.peer = [certificate(base64.b64decode(text)) for text in fields.get('chain', [])]
-        except DerError:
+        except ValueError:
             raise self._alert(BAD_CERTIFICATE, failure('BAD_CERTIFICATE')) from None
 
     def _verify(self, purpose, hostname):

@@ -1,5 +1,7 @@
 """The encoding of ECDSA's signatures, and data that is hashed already."""
 
+from faultline.tls.der import parse_strictly
+
 from .... import _der as der
 from ....utils import as_bytes
 from ..hashes import HashAlgorithm, digest
@@ -23,5 +25,5 @@ def encode_dss_signature(r: int, s: int) -> bytes:
 
 
 def decode_dss_signature(signature: bytes) -> tuple[int, int]:
-    r, s = der.parse(as_bytes("signature", signature)).items()
+    r, s = parse_strictly(as_bytes("signature", signature)).children()
     return r.integer(), s.integer()

@@ -3,6 +3,8 @@
 import hashlib
 import os
 
+from faultline.tls.der import SEQUENCE, parse_strictly
+
 from .... import _der as der
 from ...._lacking import refuse
 from ..ciphers import decrypt_padded, encrypt_padded
@@ -25,15 +27,15 @@ def encrypt_pkcs8(data: bytes, password: bytes) -> bytes:
 
 
 def decrypt_pkcs8(data: bytes, password: bytes) -> bytes:
-    algorithm, encrypted = der.parse(data).items()
-    scheme, steps = algorithm.items()
+    algorithm, encrypted = parse_strictly(data).children()
+    scheme, steps = algorithm.children()
     if scheme.oid() != PBES2:
         refuse(OTHER)
-    (derivation, settings), (cipher, iv) = (step.items() for step in steps.items())
+    (derivation, settings), (cipher, iv) = (step.children() for step in steps.children())
     if derivation.oid() != PBKDF2 or cipher.oid() not in KEY_SIZES:
         refuse(OTHER)
-    salt, iterations, *rest = settings.items()
-    names = [HASHES.get(name.oid()) for one in rest if one.tag == der.SEQUENCE for name in one.items()[:1]] or ["sha1"]
+    salt, iterations, *rest = settings.children()
+    names = [HASHES.get(name.oid()) for one in rest if one.tag == SEQUENCE for name in one.children()[:1]] or ["sha1"]
     key = hashlib.pbkdf2_hmac(
         names[0] or refuse(OTHER), password, salt.body, iterations.integer(), KEY_SIZES[cipher.oid()]
     )

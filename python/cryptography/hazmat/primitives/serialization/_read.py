@@ -1,5 +1,7 @@
 """Reads keys in the forms of PKCS #1, PKCS #8, SEC 1 and X.509. A wrong number of parts raises ValueError, too."""
 
+from faultline.tls.der import INTEGER, OCTET_STRING, SEQUENCE, Element, parse_strictly
+
 from .... import _der as der
 from ...._lacking import refuse
 from ....utils import as_bytes
@@ -18,10 +20,10 @@ def load_pem_public_key(data: bytes, backend: object = None) -> PublicKeyTypes:
 
 
 def load_der_public_key(data: bytes, backend: object = None) -> PublicKeyTypes:
-    first, second = der.parse(as_bytes("data", data)).items()
-    if first.tag == der.INTEGER:
+    first, second = parse_strictly(as_bytes("data", data)).children()
+    if first.tag == INTEGER:
         return rsa.RSAPublicNumbers(second.integer(), first.integer()).public_key()
-    kind, *parameters = first.items()
+    kind, *parameters = first.children()
     key = second.bits()
     if kind.oid() in (RSA, RSA_PSS):
         return load_der_public_key(key)
@@ -43,7 +45,7 @@ def load_der_private_key(
     data: bytes, password: bytes | None, backend: object = None, *, unsafe_skip_rsa_key_validation: bool = False
 ) -> PrivateKeyTypes:
     data = as_bytes("data", data)
-    if [part.tag for part in der.parse(data).items()] == [der.SEQUENCE, der.OCTETS]:
+    if [part.tag for part in parse_strictly(data).children()] == [SEQUENCE, OCTET_STRING]:
         return _private_key(decrypt_pkcs8(data, _required(password)), [], unsafe_skip_rsa_key_validation)
     key = _private_key(data, [], unsafe_skip_rsa_key_validation)
     if password:
@@ -57,25 +59,25 @@ def _required(password: bytes | None) -> bytes:
     return as_bytes("password", password)
 
 
-def _private_key(data: bytes, parameters: list[der.Element], is_trusted: bool) -> PrivateKeyTypes:
+def _private_key(data: bytes, parameters: list[Element], is_trusted: bool) -> PrivateKeyTypes:
     """`parameters`: those of the PKCS #8 structure around it."""
-    version, second, *rest = der.parse(data).items()
+    version, second, *rest = parse_strictly(data).children()
     version.integer()
-    if second.tag == der.INTEGER:
+    if second.tag == INTEGER:
         n, e, d, p, q, dmp1, dmq1, iqmp = (part.integer() for part in (second, *rest))
         numbers = rsa.RSAPrivateNumbers(p, q, d, dmp1, dmq1, iqmp, rsa.RSAPublicNumbers(e, n))
         return numbers.private_key(unsafe_skip_rsa_key_validation=is_trusted)
-    if second.tag == der.OCTETS:
-        own = [der.parse(part.body) for part in rest if part.tag == CURVE]
+    if second.tag == OCTET_STRING:
+        own = [parse_strictly(part.body) for part in rest if part.tag == CURVE]
         return ec.derive_private_key(int.from_bytes(second.body), _curve(own or parameters))
-    (kind, *parameters), (inner, *_attributes) = second.items(), rest
+    (kind, *parameters), (inner, *_attributes) = second.children(), rest
     if kind.oid() == ED25519:
-        return ed25519.Ed25519PrivateKey(der.parse(inner.body).content(der.OCTETS))
+        return ed25519.Ed25519PrivateKey(parse_strictly(inner.body).expect(OCTET_STRING).body)
     if kind.oid() not in (RSA, RSA_PSS, EC):
         refuse(f"keys of the type {kind.oid()}")
-    return _private_key(inner.content(der.OCTETS), parameters, is_trusted)
+    return _private_key(inner.expect(OCTET_STRING).body, parameters, is_trusted)
 
 
-def _curve(parameters: list[der.Element]) -> ec.EllipticCurve:
+def _curve(parameters: list[Element]) -> ec.EllipticCurve:
     [name] = parameters
     return next((curve() for curve in CURVES if curve.oid == name.oid()), None) or refuse(f"the curve {name.oid()}")

@@ -2,6 +2,8 @@
 
 import base64
 
+from faultline.tls.der import parse_strictly
+
 from .... import _der as der
 from ...._lacking import refuse
 from ....exceptions import UnsupportedAlgorithm
@@ -38,7 +40,7 @@ def load_ssh_public_key(data: bytes, backend: object = None) -> PublicKeyTypes:
 def ssh_line(key: PublicKeyTypes) -> bytes:
     if isinstance(key, rsa.RSAPublicKey):
         numbers = key.public_numbers()
-        fields = [b"ssh-rsa", *(der.parse(der.integer(number)).body for number in (numbers.e, numbers.n))]
+        fields = [b"ssh-rsa", *(parse_strictly(der.integer(number)).body for number in (numbers.e, numbers.n))]
     elif isinstance(key, ed25519.Ed25519PublicKey):
         fields = [b"ssh-ed25519", key.public_bytes_raw()]
     elif key.curve in CURVES.values():
