@@ -1,14 +1,7 @@
-import { diffLines } from 'diff'
 import { textOf, type Files } from '../../contract/files.ts'
 import type { Review } from '../../contract/review.ts'
 import { patched } from '../diff/apply-diff.ts'
-
-export interface DiffLine {
-  sign: ' ' | '+' | '-'
-  text: string
-  /** In the old file for a removed line, and otherwise in the new one. */
-  number: number
-}
+import { diffLines, type DiffLine } from '../diff/line-diff.ts'
 
 export interface ChangedFile {
   path: string
@@ -19,20 +12,10 @@ export interface ChangedFile {
 /** Returns the files that a pull request changes, as a reviewer reads them. Throws a PatchError. */
 export function changedFiles(main: Files, { hunks }: Pick<Review, 'hunks'>): ChangedFile[] {
   const branch = patched(main, hunks)
-  return [...new Set(hunks.map(({ path }) => path))].map((path) => {
-    let [before, after] = [0, 0]
-    const lines = diffLines(textOf(main, path) ?? '', textOf(branch, path) ?? '').flatMap(({ value, added, removed }) =>
-      value
-        .replace(/\n$/, '')
-        .split('\n')
-        .map((text): DiffLine => {
-          if (!added) before++
-          if (!removed) after++
-          return { sign: added ? '+' : removed ? '-' : ' ', text, number: removed ? before : after }
-        }),
-    )
-    return { path, lines }
-  })
+  return [...new Set(hunks.map(({ path }) => path))].map((path) => ({
+    path,
+    lines: diffLines(textOf(main, path) ?? null, textOf(branch, path) ?? null),
+  }))
 }
 
 /** A line as `bug.lines` names it. */

@@ -14,7 +14,7 @@ import { outcomeOf, secondsLeft } from '../../../src/page/stores/certificate/ver
 import { workOf } from '../../../src/page/stores/completed-work.ts'
 import { createStores, isComplete } from '../../../src/page/stores/index.ts'
 import { secondHalvesOf } from '../../../src/page/stores/second-halves.ts'
-import { diffLines } from '../../../src/page/ui/certificate/diff-lines.ts'
+import { listChanges } from '../../../src/course/diff/line-diff.ts'
 import { GROWN_QUIZ, quiz, recordOf } from '../../course/sitting/quiz.ts'
 import { fakeBrowser, lesson as sample } from './fakes.ts'
 
@@ -372,7 +372,7 @@ it('[A17] a course is for a class if it says so, or else if it has a title', () 
 })
 
 it('shows work as its differences from the starter', () => {
-  const shown = (...files: Parameters<typeof diffLines>) => diffLines(...files).map(({ sign, text }) => sign + text)
+  const shown = (...files: Parameters<typeof listChanges>) => listChanges(...files).map(({ sign, text }) => sign + text)
   expect(shown('1\n2\n3\n4\n5\n', '1\r\n2\r\n3\r\n4\r\nfive')).toEqual(['⋯line 2', ' 2', ' 3', ' 4', '-5', '+five'])
   expect(shown(null, { base64: '//8=' })).toEqual(['+(2 bytes of binary data)'])
   expect(shown('a\n', 'b\n'.repeat(30_000))).toHaveLength(30_001)

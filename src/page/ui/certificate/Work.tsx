@@ -1,11 +1,11 @@
 import { memo, useState, type ReactNode } from 'react'
 import { REPORT_LINES } from '../../../contract/sitting.ts'
+import { listChanges } from '../../../course/diff/line-diff.ts'
 import { minutesText } from '../../../course/sitting/action-text.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
 import type { Change, Exhibit } from '../../stores/certificate/exhibit.ts'
 import type { Row } from '../../stores/certificate/verification.ts'
 import { Button } from '../design/Button.tsx'
-import { diffLines } from './diff-lines.ts'
 import styles from './verify.module.css'
 
 /** What the holder did in one lesson. All of it is a stranger's text. */
@@ -75,7 +75,7 @@ const Diff = memo(function Diff({ path, before, after, isGraded = true }: Change
         <code>{name}</code> <span>{notes.filter(Boolean).join(', ')}</span>
       </figcaption>
       <pre>
-        <Paged items={diffLines(before, after)} size={500} noun="lines">
+        <Paged items={listChanges(before, after)} size={500} noun="lines">
           {({ sign, text }, i) => {
             const Line = sign === '+' ? 'ins' : sign === '-' ? 'del' : 'span'
             return <Line key={i}>{`${sign} ${escapeBidi(text)}\n`}</Line>

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { textsOf, type Files } from '../../../contract/files.ts'
-import { isChange, type ChangedFile, type DiffLine } from '../../../course/review/changed-files.ts'
+import { foldLines, type DiffLine } from '../../../course/diff/line-diff.ts'
+import { isChange, type ChangedFile } from '../../../course/review/changed-files.ts'
 import { Button } from '../design/Button.tsx'
 import styles from './Diff.module.css'
 
@@ -29,8 +30,6 @@ export function Diff({ files, ...choice }: Choice & { files: ChangedFile[] }) {
 
 function FileDiff({ file: { path, lines }, ...choice }: Choice & { file: ChangedFile }) {
   const [isWhole, setWhole] = useState(false)
-  const isShown = (i: number): boolean =>
-    isWhole || lines.slice(Math.max(0, i - CONTEXT), i + CONTEXT + 1).some(({ sign }) => sign !== ' ')
   return (
     <div className={styles.file}>
       <div className={styles.path}>
@@ -39,9 +38,9 @@ function FileDiff({ file: { path, lines }, ...choice }: Choice & { file: Changed
           {isWhole ? 'Show only the changes' : 'Show the whole file'}
         </Button>
       </div>
-      {lines.map((line, i) => {
-        if (isShown(i)) return <Line key={i} line={line} {...choice} />
-        return i + 1 < lines.length && isShown(i + 1) && <div key={i} className={styles.gap} />
+      {(isWhole ? lines : foldLines(lines, CONTEXT)).map((line) => {
+        const key = line.sign + line.number
+        return line.sign === '⋯' ? <div key={key} className={styles.gap} /> : <Line key={key} line={line} {...choice} />
       })}
     </div>
   )

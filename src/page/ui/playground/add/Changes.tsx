@@ -1,6 +1,6 @@
-import { structuredPatch } from 'diff'
 import { useId, useState } from 'react'
 import { textOf, type Files } from '../../../../contract/files.ts'
+import { diffLines, foldLines } from '../../../../course/diff/line-diff.ts'
 import styles from './Add.module.css'
 
 /** The files that an addition changes. Each unfolds to its diff. */
@@ -24,9 +24,8 @@ export function Changes({ files, edits }: { files: Readonly<Files>; edits: Recor
 
 function Change({ path, before, after }: { path: string; before: string | undefined; after: string }) {
   const [isOpen, setOpen] = useState(false)
-  const { hunks } = structuredPatch(path, path, before ?? '', after, '', '', { context: 2 })
-  const lines = hunks.flatMap((hunk, i) => [...(i > 0 ? ['…'] : []), ...hunk.lines.filter((line) => line[0] !== '\\')])
-  const count = (sign: string): number => lines.filter((line) => line[0] === sign).length
+  const lines = foldLines(diffLines(before ?? null, after), 2).filter(({ sign }, i) => i > 0 || sign !== '⋯')
+  const count = (sign: string): number => lines.filter((line) => line.sign === sign).length
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
@@ -37,9 +36,9 @@ function Change({ path, before, after }: { path: string; before: string | undefi
       </summary>
       {isOpen && (
         <div className={styles.code}>
-          {lines.map((line, i) => (
-            <div key={i} data-sign={before === undefined ? undefined : line[0]}>
-              {before === undefined ? line.slice(1) || ' ' : line}
+          {lines.map(({ sign, text }, i) => (
+            <div key={i} data-sign={before === undefined ? undefined : sign}>
+              {before === undefined ? text || ' ' : sign === '⋯' ? '…' : sign + text}
             </div>
           ))}
         </div>

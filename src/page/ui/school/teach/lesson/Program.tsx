@@ -1,10 +1,10 @@
 import { useCallback } from 'react'
 import { Link } from 'wouter'
 import type { Replay, SimilarPair } from '../../../../../contract/school-teach.ts'
+import { listChanges } from '../../../../../course/diff/line-diff.ts'
 import { escapeBidi } from '../../../../../lib/escape-bidi.ts'
 import { useAppStores } from '../../../../stores/index.ts'
 import { linkTo } from '../../../../stores/school/open-replay.ts'
-import { diffLines } from '../../../certificate/diff-lines.ts'
 import { useLoaded, useSchool } from '../../use-school.ts'
 import { lessonPath, replayAddress } from '../addresses.ts'
 import { Loading } from '../controls.tsx'
@@ -27,7 +27,7 @@ export function Program({ lesson, learner, submission }: { lesson: string } & Si
       const replay = await school.request<Replay>('GET', path)
       const starter = new Map(Object.entries((await app.loadLesson(lesson, linkTo(lesson, replay))).start))
       const changed = Object.entries(replay.code.edits).filter(([name]) => name.endsWith('.py'))
-      const files = changed.map(([name, file]) => ({ name, lines: diffLines(starter.get(name) ?? null, file) }))
+      const files = changed.map(([name, file]) => ({ name, lines: listChanges(starter.get(name) ?? null, file) }))
       return { at: replay.at, files }
     }, [app, school, path, lesson]),
   )
