@@ -2,6 +2,7 @@ import { browserSupportsWebAuthn } from '@simplewebauthn/browser'
 import { useCallback, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import type { Invitation, SignedIn } from '../../../contract/school.ts'
+import { useLoaded } from '../common/use-loaded.ts'
 import { Button } from '../design/index.ts'
 import styles from './account/account.module.css'
 import { Fields, HintedField, NewPassword, SharedTick, Tick } from './account/fields.tsx'
@@ -11,7 +12,7 @@ import { Field, Form, Problem, SchoolPage, Section } from './parts.tsx'
 import { createAccount } from './passkeys.ts'
 import { RecoveryCodes } from './RecoveryCodes.tsx'
 import { SignIn } from './SignIn.tsx'
-import { useAccount, useLoaded, useSchool } from './use-school.ts'
+import { useAccount, useSchool } from './use-school.ts'
 
 const VERBS = { learner: 'Join', assistant: 'Assist in', instructor: 'Teach' }
 

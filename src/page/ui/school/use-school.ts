@@ -1,9 +1,10 @@
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { useCallback, useState } from 'react'
 import { useStore } from 'zustand/react'
 import type { Account } from '../../../contract/school.ts'
 import { messageOf } from '../../../lib/error-message.ts'
 import { useAppStores } from '../../stores/index.ts'
 import { presentClass, type SchoolClient } from '../../stores/school/client.ts'
+import { useLoaded } from '../common/use-loaded.ts'
 
 /** Only for components that appear in a school. */
 export const useSchool = (): SchoolClient => useAppStores().school!
@@ -35,27 +36,6 @@ export function useAction(): Action {
       )
     },
   }
-}
-
-/** Loads something from the school. While it is reloaded, and if that fails, `data` stays as it was. */
-export function useLoaded<T>(load: () => Promise<T>): { data: T | undefined; problem: string; reload(): void } {
-  const [state, setState] = useState<{ data: T | undefined; problem: string }>({ data: undefined, problem: '' })
-  const [round, setRound] = useState(0)
-  const shown = useRef({ load, round })
-  useEffect(() => {
-    if (shown.current.load !== load) shown.current = { load, round }
-    // A busy school may respond only after the next reload has begun, every time. So only a later response outdates one.
-    const show: typeof setState = (next) => {
-      if (shown.current.load !== load || shown.current.round > round) return
-      shown.current.round = round
-      setState(next)
-    }
-    load().then(
-      (data) => show({ data, problem: '' }),
-      (error: unknown) => show(({ data }) => ({ data, problem: messageOf(error) })),
-    )
-  }, [load, round])
-  return { ...state, reload: useCallback(() => setRound((before) => before + 1), []) }
 }
 
 export function useResource<T>(path: string): ReturnType<typeof useLoaded<T>> {

@@ -1,8 +1,9 @@
 import { useCallback, useState } from 'react'
 import { Link } from 'wouter'
 import type { Provider } from '../../../../contract/school-accounts.ts'
+import { useLoaded } from '../../common/use-loaded.ts'
 import { Problem, SchoolPage } from '../parts.tsx'
-import { useLoaded, useResource, useSchool } from '../use-school.ts'
+import { useResource, useSchool } from '../use-school.ts'
 import { begunLogin, finishLogin } from './provider-login.ts'
 
 /** What people call the college's sign-in; undefined if the school has none. */

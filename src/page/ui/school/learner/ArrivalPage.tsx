@@ -1,6 +1,7 @@
 import { useCallback } from 'react'
+import { useLoaded } from '../../common/use-loaded.ts'
 import { SchoolPage } from '../parts.tsx'
-import { useLoaded, useSchool } from '../use-school.ts'
+import { useSchool } from '../use-school.ts'
 import { receiveHandover } from './new-tab.ts'
 
 /** [SC79] What a tab shows that was opened from a frame, until it has that frame's session. */

@@ -1,9 +1,10 @@
 import { useCallback } from 'react'
 import type { Entered, Launched, Login } from '../../../../contract/school-lti.ts'
 import { attempt } from '../../../stores/persist/storage.ts'
+import { useLoaded } from '../../common/use-loaded.ts'
 import { Button } from '../../design/index.ts'
 import { Problem, SchoolPage } from '../parts.tsx'
-import { useLoaded, useSchool } from '../use-school.ts'
+import { useSchool } from '../use-school.ts'
 import { ChooseLessons } from './ChooseLessons.tsx'
 import styles from './lti.module.css'
 
