@@ -11,6 +11,7 @@ import { lessons } from './tools/vite/lessons.ts'
 import { oneLanguage } from './tools/vite/one-language.ts'
 import { offline } from './tools/vite/offline.ts'
 import { lessonPackages, projectPackages } from './tools/vite/packages.ts'
+import { preloadImports } from './tools/vite/preload-imports.ts'
 import { preloadLesson } from './tools/vite/preload-lesson.ts'
 import { separateZod } from './tools/vite/separate-zod.ts'
 import { sandboxWorker } from './src/cli/browser/sandbox-worker.ts'
@@ -47,14 +48,6 @@ const groups = (
   ] as const
 ).map(([name, test], i, all) => ({ name, test, priority: all.length - i }))
 
-/** Few visits need these. The first load would otherwise list all the files that they import, on every site. */
-const RARELY_LOADED =
-  /(^|\/)(authoring|SchoolPages|Debugger|(Models|Cost|Experiment)Panel|InSchool|SmallFrame|WorkBars|HandIn|exam|work|report-check-run|(Manual|SelfTest|Certificate|Verify|Review)Page|daily-review|questions|PlaygroundHome|(Places|Report|Versions)Dialog|versions|version-database|restore|share-link|package-installer|scaffold|in-page|layers|earlier-editions|remote|tools|breaks|completions|terminal|SittingPane|GitHubLink|BackupReminder|Project(Pane|Header)|open-shared-link|PlatformBar|DeployButton|SharedBanner|MemoryBar|killed-tab|keep-loaded|Offline\w+|backup-storage|progress-transfer|hosted-lab|open-copy|download|swarm-file|readme|unit-tests|self-test|web-container|export-project)-[\w-]{8}\.js$/
-
-/** The same for what loads in idle time or on a click, and needs only small files besides. */
-const NEVER_URGENT =
-  /(^|\/)(python|Dots|SidebarViews|files-menu|FileBeside|copy-link|SolutionDialog|FolderProse|MilestoneFiles|Passed|announce-lab|\w+Notices|WentBack|RunsElsewhere)-[\w-]{8}\.js$/
-
 function testProjects(): TestProjectConfiguration[] {
   const files = testFiles().filter((file) => runnerOf(file) === 'node')
   return Object.entries(byIsolation(files)).map(([name, include]) => ({
@@ -80,6 +73,7 @@ export default defineConfig(({ mode }) => ({
       projectPackages(),
     ].map((plugin) => withFilter(plugin, ONLY_VIRTUAL)),
     preloadLesson(),
+    preloadImports(),
     sandboxWorker([libraries.plugin()]),
     libraries.plugin(),
     notices(libraries),
@@ -92,9 +86,6 @@ export default defineConfig(({ mode }) => ({
   worker: { format: 'es', plugins: () => [libraries.plugin()] },
   build: {
     target: 'es2023',
-    modulePreload: {
-      resolveDependencies: (file, imports) => (RARELY_LOADED.test(file) || NEVER_URGENT.test(file) ? [] : imports),
-    },
     // The editor is one large chunk that loads when a lesson is opened.
     chunkSizeWarningLimit: 6000,
     reportCompressedSize: false,
