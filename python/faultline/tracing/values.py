@@ -92,7 +92,13 @@ def _named(pairs: Iterable[tuple[Any, Any]]) -> dict[str, Any]:
     return {name: item for name, item in pairs if type(name) is str}
 
 
+def _is_compiled(kind: type) -> bool:
+    return bool(of_class(kind, "__flags__") & IMMUTABLE)
+
+
 def _is_of_a_library(kind: type) -> bool:
+    if _is_compiled(kind):
+        return True
     file = fields_of(sys.modules.get(read_module_name(kind))).get("__file__")
     return type(file) is not str or file.startswith(("/usr/", "/lib/"))
 
@@ -102,9 +108,7 @@ def _is_simple(kind: type) -> bool:
     module = read_module_name(kind)
     if module not in SIMPLE_MODULES or not _is_of_a_library(kind):
         return False
-    return (
-        bool(of_class(kind, "__flags__") & IMMUTABLE) or fields_of(sys.modules.get(module)).get(name_of(kind)) is kind
-    )
+    return _is_compiled(kind) or fields_of(sys.modules.get(module)).get(name_of(kind)) is kind
 
 
 def _holds_own_object(value: Any, depth: int = 3) -> bool:
@@ -191,7 +195,7 @@ class _Tree:
         kind = type(value)
         name, frame = f"{read_module_name(kind)}.{name_of(kind)}", f"{name_of(kind)}()"
         attributes = _named(attributes_of(value).items())
-        is_row = name == "sqlite3.Row" and bool(of_class(kind, "__flags__") & IMMUTABLE)
+        is_row = name == "sqlite3.Row" and _is_compiled(kind)
         if is_row:
             pairs = list(zip(value.keys(), value, strict=True))
         elif name in TELLING:
