@@ -4,7 +4,6 @@ It runs only in a replay of one process, whose results are discarded. Each note 
 its place among what the program sends. src/runtime/engine/debug/notes.ts reads the notes.
 """
 
-import collections
 import contextvars
 import inspect
 import itertools
@@ -14,18 +13,16 @@ from types import CodeType, FrameType, FunctionType, MethodType
 from typing import Any
 
 from ..core import strands
-from ..core.introspection import shortened
 from ..core.machine import machine
-from .values import LONGEST, Value, describe, is_data
+from ..tracing.introspection import name_of, of_class, read_module_name, shortened
+from ..tracing.tracer import DISABLE, EVENTS, ROUTINE, Tracer
+from ..tracing.values import MAX_TEXT, Value, describe, is_data, read_globals, read_locals
 
 # Python reserves this tool for coverage. breakpoints.py has the debugger's.
 TOOL = 1
-EVENTS = sys.monitoring.events
 OWN_EVENTS = EVENTS.LINE | EVENTS.CALL | EVENTS.PY_RETURN | EVENTS.PY_YIELD
 # Code that Python makes by itself, or that would interrupt its line for each item.
 UNRECORDED = ("<genexpr>", "__annotate__")
-# Exceptions with which Python itself ends iterations and generators.
-ROUTINE = (StopIteration, StopAsyncIteration, GeneratorExit)
 
 BROKER_CLIENTS = frozenset(
     "aiokafka confluent_kafka cimpl kafka aio_pika pika kombu celery rq redis nats faststream botocore".split()
@@ -54,18 +51,14 @@ class Recorder:
         self._files = frozenset(plan["files"])
         self._since: int = plan["since"]
         self._left: int = plan["steps"]
-        self._rounds: int = plan["rounds"]
+        self._tracer = Tracer(TOOL, plan["rounds"], OWN_EVENTS)
         self._probe: dict[str, Any] | None = plan.get("probe")
-        self._emit = machine.emit
         self._idents = itertools.count()
         self._calls: dict[int, Call] = {}
-        self._visits: collections.Counter[tuple[int, int]] = collections.Counter()
-        self._hot: list[CodeType] = []
 
     def start(self) -> None:
         """Must precede the program: setting global events walks all frames, and those of parked stacks are elsewhere."""
-        sys.monitoring.use_tool_id(TOOL, "faultline recorder")
-        for event, callback in {
+        callbacks = {
             EVENTS.PY_START: self._on_start,
             EVENTS.PY_YIELD: self._on_yield,
             EVENTS.PY_RETURN: self._on_return,
@@ -73,18 +66,15 @@ class Recorder:
             EVENTS.RAISE: self._on_raise,
             EVENTS.LINE: self._on_line,
             EVENTS.CALL: self._on_call,
-        }.items():
-            sys.monitoring.register_callback(TOOL, event, callback)
-        sys.monitoring.set_events(TOOL, EVENTS.PY_START | EVENTS.PY_UNWIND | EVENTS.RAISE)
-        machine.emit = self._on_output
+        }
+        self._tracer.start("faultline recorder", callbacks, self._on_send)
 
     def _note(self, *note: object) -> None:
-        self._emit("recorded", 0, json.dumps(note))
+        machine.emit("recorded", 0, json.dumps(note))
 
-    def _on_output(self, kind: str, number: int, *rest: object) -> None:
-        if kind == "send" and self._is_on():
+    def _on_send(self, _sender: FrameType) -> None:
+        if self._is_on():
             self._note("sends", _running.get())
-        self._emit(kind, number, *rest)
 
     def _is_on(self) -> bool:
         return self._left > 0 and machine.now >= self._since
@@ -94,30 +84,16 @@ class Recorder:
 
     def _on_start(self, code: CodeType, _offset: int) -> object:
         if code is strands.begin.__code__:
-            return self._watch_again()
+            return self._tracer.begin_step()
         if not self._is_own(code):
-            return sys.monitoring.DISABLE
-        sys.monitoring.set_local_events(TOOL, code, OWN_EVENTS)
+            return DISABLE
+        self._tracer.watch(code)
         self._calls.pop(id(sys._getframe(1)), None)
         return None
 
-    def _is_hot(self, code: CodeType, line: int) -> bool:
-        """Counts a visit. A loop with very many rounds runs at full speed until the process has finished its step."""
-        visits = self._visits[id(code), line] = self._visits[id(code), line] + 1
-        if visits > self._rounds and code not in self._hot:
-            self._hot.append(code)
-        return visits > self._rounds
-
-    def _watch_again(self) -> None:
-        self._visits.clear()
-        while self._hot:
-            code = self._hot.pop()
-            sys.monitoring.set_local_events(TOOL, code, 0)
-            sys.monitoring.set_local_events(TOOL, code, OWN_EVENTS)
-
     def _on_yield(self, code: CodeType, _offset: int, value: object) -> None:
         """An `await` yields too, but its call goes on: the task keeps its step meanwhile."""
-        if code.co_flags & inspect.CO_GENERATOR or type(value).__name__ == "async_generator_wrapped_value":
+        if code.co_flags & inspect.CO_GENERATOR or name_of(type(value)) == "async_generator_wrapped_value":
             self._leave(sys._getframe(1))
 
     def _on_return(self, code: CodeType, _offset: int, value: object) -> None:
@@ -140,9 +116,9 @@ class Recorder:
             self._step(frame, frame.f_lineno, "raise", error)
 
     def _on_line(self, code: CodeType, line: int) -> object:
-        is_hot = self._is_hot(code, line)
+        is_hot = self._tracer.is_hot(code, line)
         self._step(sys._getframe(1), line, "skip" if is_hot else "line")
-        return sys.monitoring.DISABLE if is_hot else None
+        return DISABLE if is_hot else None
 
     def _on_call(self, _code: CodeType, _offset: int, called: Any, first: object) -> object:
         """Marks lines whose messages or gRPC calls a library's own task will send."""
@@ -150,13 +126,13 @@ class Recorder:
             called, first = called.__func__, called.__self__
         is_function = type(called) is FunctionType
         owner = type(first if is_function else called)
-        packages = {one.__module__.partition(".")[0] for one in owner.__mro__}
-        if not is_function and "grpc" in packages and owner.__name__.endswith("MultiCallable"):
+        packages = {read_module_name(one).partition(".")[0] for one in of_class(owner, "__mro__")}
+        if not is_function and "grpc" in packages and name_of(owner).endswith("MultiCallable"):
             kind = "grpc"
         elif is_function and called.__name__ in PUBLISHERS and packages & BROKER_CLIENTS:
             kind = "message"
         else:
-            return sys.monitoring.DISABLE
+            return DISABLE
         if self._is_on():
             self._note("hands", _running.get(), kind)
         return None
@@ -175,7 +151,7 @@ class Recorder:
         before, call.variables = call.variables, variables_of(frame)
         changes: dict[str, str | None] = dict.fromkeys(before.keys() - call.variables.keys())
         changes |= {name: json.dumps(value) for name, value in call.variables.items() if before.get(name) != value}
-        outcome = json.dumps(described(result)) if kind in ("return", "raise") else None
+        outcome = json.dumps(describe(result)) if kind in ("return", "raise") else None
         self._note("step", call.step, call.ident, line, kind, changes, outcome)
 
     def _enter(self, frame: FrameType) -> Call:
@@ -192,32 +168,21 @@ class Recorder:
             return
         try:
             result = eval(probe["expression"].strip(), {**frame.f_globals, **frame.f_locals})
-            value: Value = {**described(result), "text": shortened(repr(result), LONGEST)}
+            value: Value = {**describe(result), "text": shortened(repr(result), MAX_TEXT)}
         except BaseException as error:
-            text = shortened(f"{type(error).__name__}: {error}", LONGEST)
+            text = shortened(f"{type(error).__name__}: {error}", MAX_TEXT)
             self._note("value", step, json.dumps({"text": text}), True)
         else:
             self._note("value", step, json.dumps(value), False)
 
 
-def described(value: object) -> Value:
-    try:
-        return describe(value)
-    except Exception:
-        # The recorder must never raise into the program, as it would for an object that is still being built.
-        return {"text": f"<{type(value).__name__}>"}
-
-
 def variables_of(frame: FrameType) -> dict[str, Value]:
     """The locals of a function, and the globals with data that it names. The name of a global starts with a dot."""
-    code, names = frame.f_code, frame.f_globals
-    if not code.co_flags & inspect.CO_OPTIMIZED:
-        own = dict(frame.f_locals).items()
-        return {name: described(value) for name, value in own if not name.startswith("__") and is_data(value)}
-    found = {name: described(value) for name, value in frame.f_locals.items() if not name.startswith(".")}
-    return found | {
-        f".{name}": described(names[name]) for name in code.co_names if name in names and is_data(names[name])
-    }
+    own = read_locals(frame).items()
+    if not frame.f_code.co_flags & inspect.CO_OPTIMIZED:
+        return {name: describe(value) for name, value in own if not name.startswith("__") and is_data(value)}
+    found = {name: describe(value) for name, value in own if not name.startswith(".")}
+    return found | {f".{name}": describe(value) for name, value in read_globals(frame).items() if is_data(value)}
 
 
 def start(plan: str) -> None:
